@@ -83,7 +83,7 @@ public final class AbsenceTest implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        AbsencePlan plan = options.checked(this::plan);
+        CatchUpPlan plan = options.checked(this::plan);
         Path data = options.newFolder();
         List<String> lines = new ArrayList<>();
         lines.add(Machine.description() + "; " + Machine.disk(data));
@@ -91,11 +91,11 @@ public final class AbsenceTest implements Callable<Integer> {
         boolean allKept;
         try (MurmurFleet fleet = new MurmurFleet(program, data.resolve("murmur"), Map.of(), settings())) {
             Agreement agreement = new Agreement(program.toString(), fleet.httpServer(0));
-            Findings findings = new AbsenceDrill(fleet, plan, agreement, System.err::println).run();
+            Findings findings = new CatchUpDrill(fleet, plan, agreement, System.err::println).run();
             lines.addAll(findings.lines());
             allKept = findings.allKept();
         }
-        options.tell(lines);
+        options.writeReport(lines);
         return allKept ? 0 : 1;
     }
 
@@ -103,13 +103,13 @@ public final class AbsenceTest implements Callable<Integer> {
         return "murmur.namespaces.default { protocol = " + protocol + " }\n";
     }
 
-    private AbsencePlan plan() {
+    private CatchUpPlan plan() {
         if (!List.of("active", "raft").contains(protocol)) {
             throw new IllegalArgumentException("--protocol must be active or raft, not " + protocol);
         }
-        return new AbsencePlan(
+        return new CatchUpPlan(
                 protocol.equals("active"),
-                new Story(oldKeys < 0 ? keys / 10 : oldKeys, keys, valueBytes),
+                new WriteSchedule(oldKeys < 0 ? keys / 10 : oldKeys, keys, valueBytes),
                 connections,
                 window,
                 perSecond,

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.load.absence.Findings.Course;
+import io.murmur.load.absence.Findings.Durations;
 import io.murmur.load.absence.Findings.NodeUse;
 import io.murmur.load.absence.Findings.Traffic;
 import io.murmur.load.absence.KeyCheck.Verdict;
@@ -17,16 +17,16 @@ import org.junit.jupiter.api.Test;
 /// Tests which results of the catch-up drill [Findings] reports as failures.
 final class AuditFindingsTest {
 
-    private static final Story STORY = new Story(30, 300, 60);
-    private static final AbsencePlan PLAN = new AbsencePlan(true, STORY, 5, 8, 100, 50, 1, 1, 60_000, 512);
-    private static final Course WELL =
-            new Course(2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.of(5), OptionalDouble.of(6));
+    private static final WriteSchedule STORY = new WriteSchedule(30, 300, 60);
+    private static final CatchUpPlan PLAN = new CatchUpPlan(true, STORY, 5, 8, 100, 50, 1, 1, 60_000, 512);
+    private static final Durations WELL =
+            new Durations(2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.of(5), OptionalDouble.of(6));
 
-    private static Findings findings(Course course, long peakMib) {
+    private static Findings findings(Durations course, long peakMib) {
         return findings(course, peakMib, STORY.keys());
     }
 
-    private static Findings findings(Course course, long peakMib, long keysJudged) {
+    private static Findings findings(Durations course, long peakMib, long keysJudged) {
         NodeUse use = new NodeUse(List.of(1L, 1L, -1L), List.of(2L, peakMib, -1L), List.of(3L, 3L, 3L));
         return new Findings(
                 PLAN,
@@ -61,8 +61,8 @@ final class AuditFindingsTest {
 
     @Test
     void reportsReplicasThatNeverAgree() {
-        Course never =
-                new Course(2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.empty(), OptionalDouble.of(6));
+        Durations never =
+                new Durations(2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.empty(), OptionalDouble.of(6));
         Findings findings = findings(never, 512);
         assertEquals(List.of("replicas did not agree again within 60000 ms"), findings.faults());
         assertFalse(findings.allKept());
@@ -70,8 +70,8 @@ final class AuditFindingsTest {
 
     @Test
     void reportsDeletedKeysThatAreNotPurged() {
-        Course stays =
-                new Course(2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.of(5), OptionalDouble.empty());
+        Durations stays =
+                new Durations(2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.of(5), OptionalDouble.empty());
         assertFalse(findings(stays, 512).allKept());
     }
 

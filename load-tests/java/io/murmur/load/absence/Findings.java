@@ -21,8 +21,8 @@ import java.util.OptionalDouble;
 ///     warmed up
 /// @param writers the clients that wrote while the node was down
 record Findings(
-        AbsencePlan plan,
-        Course course,
+        CatchUpPlan plan,
+        Durations course,
         List<NodeUse> uses,
         Traffic traffic,
         Map<Phase, Tally> light,
@@ -81,9 +81,9 @@ record Findings(
         return faults;
     }
 
-    private void addIfMissing(OptionalDouble seconds, String sentence, List<String> faults) {
+    private void addIfMissing(OptionalDouble seconds, String message, List<String> faults) {
         if (seconds.isEmpty()) {
-            faults.add(sentence + " within " + plan.limitMillis() + " ms");
+            faults.add(message + " within " + plan.limitMillis() + " ms");
         }
     }
 
@@ -94,7 +94,7 @@ record Findings(
     /// Returns the lines of the whole report.
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        Story story = plan.story();
+        WriteSchedule story = plan.story();
         lines.add(String.format(
                 Locale.ROOT,
                 "%,d old keys, %,d new ones, values of %d bytes; %,d writes during the absence in %.0f s (%,.0f/s)",
@@ -132,7 +132,7 @@ record Findings(
                 traffic.receivedBytes() / MIB,
                 traffic.sentBytes() / MIB,
                 traffic.exchanges(),
-                traffic.brokenOff()));
+                traffic.aborted()));
         addKeyCheck(lines);
         faults().forEach(fault -> lines.add("BROKEN: " + fault));
         lines.add(allKept() ? "all guarantees held" : "PROMISES BROKEN");
@@ -180,7 +180,7 @@ record Findings(
         }
         double raw = (plan.story().newKeys() + plan.story().oldKeys())
                 * (double) (plan.story().valueBytes()
-                        + Story.name(plan.story().keys()).length());
+                        + WriteSchedule.name(plan.story().keys()).length());
         lines.add(String.format(Locale.ROOT, "(all keys and values once: %.0f MiB)", raw / MIB));
     }
 
@@ -212,7 +212,7 @@ record Findings(
     ///     did
     /// @param agreed the time from that write until all replicas of all partitions agreed; empty if they never did
     /// @param purged the time from the agreement until no node had a deleted key left; empty after a timeout
-    record Course(
+    record Durations(
             double writing, OptionalDouble served, OptionalDouble keys, OptionalDouble agreed, OptionalDouble purged) {}
 
     /// The data that the restarted node fetched until all replicas agreed.
@@ -223,7 +223,7 @@ record Findings(
     /// @param receivedBytes the size of all frames from other nodes, including those of the light load
     /// @param sentBytes the size of all frames to other nodes
     /// @param exchanges the number of completed anti-entropy exchanges
-    /// @param brokenOff the number of aborted exchanges
+    /// @param aborted the number of aborted exchanges
     record Traffic(
             long byClocks,
             long byTrees,
@@ -231,7 +231,7 @@ record Findings(
             long receivedBytes,
             long sentBytes,
             long exchanges,
-            long brokenOff) {
+            long aborted) {
 
         static Traffic of(Gauges gauges) {
             return new Traffic(

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Reads every key of a [Story] from one node, with R = 1, and checks each reply.
+/// Reads every key of a [WriteSchedule] from one node, with R = 1, and checks each reply.
 final class KeyCheck {
 
     private static final int TIMEOUT_MILLIS = 10_000;
@@ -55,20 +55,20 @@ final class KeyCheck {
         }
     }
 
-    private final Story story;
-    private final boolean isLed;
+    private final WriteSchedule story;
+    private final boolean usesRaft;
     private final Set<Long> doubtful;
     private final Map<Verdict, LongAdder> counts = new ConcurrentHashMap<>();
     private final Queue<String> examples = new ConcurrentLinkedQueue<>();
 
     /// @param doubtful keys with a write that may have taken effect late
-    KeyCheck(Story story, Set<Long> doubtful) {
+    KeyCheck(WriteSchedule story, Set<Long> doubtful) {
         this(story, doubtful, false);
     }
 
-    /// @param isLed whether the keys are in a `raft` namespace, and must therefore be read with `GET`
-    KeyCheck(Story story, Set<Long> doubtful, boolean isLed) {
-        this.isLed = isLed;
+    /// @param usesRaft whether the keys are in a `raft` namespace, and must therefore be read with `GET`
+    KeyCheck(WriteSchedule story, Set<Long> doubtful, boolean usesRaft) {
+        this.usesRaft = usesRaft;
         this.story = story;
         this.doubtful = doubtful;
     }
@@ -76,14 +76,14 @@ final class KeyCheck {
     /// Reads and checks every key.
     ///
     /// @param window the number of reads in flight on one connection
-    void take(InetSocketAddress address, int connections, int window, long patienceMillis) throws IOException {
+    void checkAll(InetSocketAddress address, int connections, int window, long timeoutMillis) throws IOException {
         List<Future<?>> running = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int index = 0; index < connections; index++) {
                 long first = index;
                 running.add(threads.submit(() -> {
-                    try (Wire wire = new Wire(address, TIMEOUT_MILLIS)) {
-                        read(wire, first, connections, window, patienceMillis);
+                    try (PipelinedConnection wire = new PipelinedConnection(address, TIMEOUT_MILLIS)) {
+                        read(wire, first, connections, window, timeoutMillis);
                     }
                 }));
             }
@@ -95,19 +95,19 @@ final class KeyCheck {
         }
     }
 
-    private void read(Wire wire, long first, int step, int window, long patienceMillis) {
+    private void read(PipelinedConnection wire, long first, int step, int window, long timeoutMillis) {
         List<Long> keys = new ArrayList<>(window);
         for (long key = first; key < story.keys(); key += step) {
             keys.add(key);
             if (keys.size() == window || key + step >= story.keys()) {
-                readAll(wire, keys, patienceMillis);
+                readAll(wire, keys, timeoutMillis);
                 keys.clear();
             }
         }
     }
 
-    private void readAll(Wire wire, List<Long> keys, long patienceMillis) {
-        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+    private void readAll(PipelinedConnection wire, List<Long> keys, long timeoutMillis) {
+        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         List<Long> left = readOnce(wire, keys);
         while (!left.isEmpty() && System.nanoTime() < limitNanos) {
             Pause.millis(RETRY_MILLIS);
@@ -117,13 +117,13 @@ final class KeyCheck {
     }
 
     /// Reads the keys once, and returns those that got no reply.
-    private List<Long> readOnce(Wire wire, List<Long> keys) {
+    private List<Long> readOnce(PipelinedConnection wire, List<Long> keys) {
         List<List<String>> commands = keys.stream()
                 .map(key ->
-                        isLed ? List.of("GET", Story.name(key)) : List.of("KV.GET", Story.name(key), "R", "1", "WEAK"))
+                        usesRaft ? List.of("GET", WriteSchedule.name(key)) : List.of("KV.GET", WriteSchedule.name(key), "R", "1", "WEAK"))
                 .toList();
         Function<@Nullable String, String> shown =
-                isLed ? value -> "values\n" + (value == null ? "" : value + "\n") + "context" : String::valueOf;
+                usesRaft ? value -> "values\n" + (value == null ? "" : value + "\n") + "context" : String::valueOf;
         List<String> answers = wire.callAll(commands, shown, _ -> UNREAD, UNREAD);
         List<Long> left = new ArrayList<>();
         for (int index = 0; index < keys.size(); index++) {
@@ -150,16 +150,16 @@ final class KeyCheck {
     /// Compares the values that were read for a key with the expected value.
     Verdict judge(long key, Set<String> values) {
         int last = story.lastGeneration(key);
-        List<Integer> generations = List.of(Story.FIRST, Story.SECOND);
+        List<Integer> generations = List.of(WriteSchedule.FIRST, WriteSchedule.SECOND);
         Set<String> written = generations.stream()
                 .map(generation -> story.value(key, generation))
                 .collect(Collectors.toSet());
-        boolean isLastShown = last == Story.DELETED ? values.isEmpty() : values.contains(story.value(key, last));
+        boolean isLastShown = last == WriteSchedule.DELETED ? values.isEmpty() : values.contains(story.value(key, last));
         if (!written.containsAll(values)) {
             return Verdict.INVENTED;
         }
         if (isLastShown && values.size() <= 1) {
-            return last == Story.DELETED ? Verdict.RIGHTLY_GONE : Verdict.RIGHT;
+            return last == WriteSchedule.DELETED ? Verdict.RIGHTLY_GONE : Verdict.RIGHT;
         }
         if (values.isEmpty()) {
             return Verdict.LOST;
@@ -167,7 +167,7 @@ final class KeyCheck {
         if (doubtful.contains(key)) {
             return Verdict.EXPLAINED;
         }
-        return last == Story.DELETED ? Verdict.CAME_BACK : Verdict.STALE;
+        return last == WriteSchedule.DELETED ? Verdict.CAME_BACK : Verdict.STALE;
     }
 
     /// Records the result for a key.
@@ -176,7 +176,7 @@ final class KeyCheck {
     void count(Verdict verdict, long key, String answer) {
         counts.computeIfAbsent(verdict, _ -> new LongAdder()).increment();
         if (verdict.isWrong() && examples.size() < SHOWN_MAX) {
-            examples.add(verdict + ": " + Story.name(key) + " shows " + answer.replace('\n', ' '));
+            examples.add(verdict + ": " + WriteSchedule.name(key) + " shows " + answer.replace('\n', ' '));
         }
     }
 

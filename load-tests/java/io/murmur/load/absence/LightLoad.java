@@ -5,7 +5,7 @@ import io.murmur.load.codec.RespCodec;
 import io.murmur.load.generator.Generator;
 import io.murmur.load.generator.Round;
 import io.murmur.load.generator.Tally;
-import io.murmur.load.generator.Watch;
+import io.murmur.load.generator.RoundListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
@@ -50,14 +50,14 @@ final class LightLoad implements AutoCloseable {
 
     /// Writes each key of the load once, and then starts the load.
     void start() throws IOException, InterruptedException {
-        new Generator().run(round(0, 0, FILL_MILLIS_MAX, Round.Aim.FILL), Watch.NONE);
+        new Generator().run(round(0, 0, FILL_MILLIS_MAX, Round.Purpose.FILL), RoundListener.NONE);
         rounds = thread.submit(() -> {
             Phase phase = Phase.WARM_UP;
             for (long seed = 1; running; seed++) {
                 Phase next = upcoming.poll();
                 phase = next == null ? phase : next;
                 Tally tally = new Generator(seed)
-                        .run(round(READ_PERCENT, perSecond, ROUND_MILLIS, Round.Aim.MEASURE), Watch.NONE)
+                        .run(round(READ_PERCENT, perSecond, ROUND_MILLIS, Round.Purpose.MEASURE), RoundListener.NONE)
                         .tally();
                 of(phase).add(tally);
             }
@@ -65,7 +65,7 @@ final class LightLoad implements AutoCloseable {
         });
     }
 
-    private Round round(int readPercent, double rate, long millis, Round.Aim aim) {
+    private Round round(int readPercent, double rate, long millis, Round.Purpose aim) {
         return new Round(
                 addresses,
                 _ -> new RespCodec(space, 0, 0),

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// A group of connections that each execute a [Story.Script], one window of writes at a time. A write is retried
-/// until it is acknowledged or times out. Each failed attempt is counted.
+/// A group of connections that each execute a [WriteSchedule.Script], one window of writes at a time. A write is
+/// retried until it is acknowledged or times out. Each failed attempt is counted.
 final class ScriptClients {
 
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -32,17 +32,17 @@ final class ScriptClients {
     ///
     /// @param addresses the nodes to write to, which are assigned to the connections round-robin
     /// @param window the number of writes in flight on one connection
-    /// @param patienceMillis the timeout for one window, including all retries
-    record Style(List<InetSocketAddress> addresses, int connections, int window, long patienceMillis) {}
+    /// @param timeoutMillis the timeout for one window, including all retries
+    record Style(List<InetSocketAddress> addresses, int connections, int window, long timeoutMillis) {}
 
-    private final Story story;
+    private final WriteSchedule story;
     private final Style style;
     private final LongAdder acknowledged = new LongAdder();
     private final LongAdder givenUp = new LongAdder();
     private final Map<String, LongAdder> failed = new ConcurrentSkipListMap<>();
     private final Set<Long> doubtful = new ConcurrentSkipListSet<>();
 
-    ScriptClients(Story story, Style style) {
+    ScriptClients(WriteSchedule story, Style style) {
         this.story = story;
         this.style = style;
     }
@@ -50,13 +50,13 @@ final class ScriptClients {
     /// Executes one script on each connection, and waits for all of them.
     ///
     /// @param scripts returns the script for a connection number
-    void write(IntFunction<Story.Script> scripts) throws IOException {
+    void write(IntFunction<WriteSchedule.Script> scripts) throws IOException {
         List<Future<?>> running = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int index = 0; index < style.connections(); index++) {
                 InetSocketAddress address =
                         style.addresses().get(index % style.addresses().size());
-                Story.Script script = scripts.apply(index);
+                WriteSchedule.Script script = scripts.apply(index);
                 running.add(threads.submit(() -> work(address, script)));
             }
             for (Future<?> each : running) {
@@ -67,9 +67,9 @@ final class ScriptClients {
         }
     }
 
-    private void work(InetSocketAddress address, Story.Script script) {
-        try (Wire wire = new Wire(address, TIMEOUT_MILLIS)) {
-            List<Story.Write> window = script.window(style.window());
+    private void work(InetSocketAddress address, WriteSchedule.Script script) {
+        try (PipelinedConnection wire = new PipelinedConnection(address, TIMEOUT_MILLIS)) {
+            List<WriteSchedule.Write> window = script.window(style.window());
             while (!window.isEmpty()) {
                 carryOut(wire, window);
                 window = script.window(style.window());
@@ -77,9 +77,9 @@ final class ScriptClients {
         }
     }
 
-    private void carryOut(Wire wire, List<Story.Write> window) {
-        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(style.patienceMillis());
-        List<Story.Write> left = attempt(wire, window);
+    private void carryOut(PipelinedConnection wire, List<WriteSchedule.Write> window) {
+        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(style.timeoutMillis());
+        List<WriteSchedule.Write> left = attempt(wire, window);
         while (!left.isEmpty() && System.nanoTime() < limitNanos) {
             Pause.millis(RETRY_MILLIS);
             left = attempt(wire, left);
@@ -89,13 +89,13 @@ final class ScriptClients {
     }
 
     /// Sends the writes once, and returns those that were not acknowledged.
-    private List<Story.Write> attempt(Wire wire, List<Story.Write> writes) {
+    private List<WriteSchedule.Write> attempt(PipelinedConnection wire, List<WriteSchedule.Write> writes) {
         List<String> failures = wire.callAll(
                 writes.stream().map(story::command).toList(),
                 ScriptClients::failure,
                 ScriptClients::refusal,
                 NO_ANSWER);
-        List<Story.Write> left = new ArrayList<>();
+        List<WriteSchedule.Write> left = new ArrayList<>();
         for (int index = 0; index < writes.size(); index++) {
             String failure = failures.get(index);
             if (failure.equals(ACKNOWLEDGED)) {
@@ -113,10 +113,10 @@ final class ScriptClients {
     }
 
     private static String refusal(RespClient.RefusedException refusal) {
-        return String.valueOf(refusal.getMessage()).split(" ", 2)[0] + (refusal.isFinal() ? "" : "?");
+        return String.valueOf(refusal.getMessage()).split(" ", 2)[0] + (refusal.isNotExecuted() ? "" : "?");
     }
 
-    private void note(String failure, Story.Write write) {
+    private void note(String failure, WriteSchedule.Write write) {
         failed.computeIfAbsent(failure, _ -> new LongAdder()).increment();
         if (failure.endsWith("?") || failure.equals(NO_ANSWER)) {
             doubtful.add(write.key());

@@ -23,7 +23,7 @@ final class ScriptClientsTest {
     private static final int CONNECTIONS = 5;
     private static final int WINDOW = 8;
     private static final long LONG_MILLIS = 30_000;
-    private static final Story STORY = new Story(30, 300, 60);
+    private static final WriteSchedule STORY = new WriteSchedule(30, 300, 60);
 
     private final Map<String, String> stored = new ConcurrentHashMap<>();
     private final AtomicInteger asked = new AtomicInteger();
@@ -48,8 +48,8 @@ final class ScriptClientsTest {
         return "*4\r\n$6\r\nvalues\r\n" + values + "$7\r\ncontext\r\n$1\r\nx\r\n";
     }
 
-    private static ScriptClients.Style style(FakeNode node, long patienceMillis) {
-        return new ScriptClients.Style(List.of(node.address()), CONNECTIONS, WINDOW, patienceMillis);
+    private static ScriptClients.Style style(FakeNode node, long timeoutMillis) {
+        return new ScriptClients.Style(List.of(node.address()), CONNECTIONS, WINDOW, timeoutMillis);
     }
 
     private ScriptClients writeAll(FakeNode node) throws IOException {
@@ -61,7 +61,7 @@ final class ScriptClientsTest {
 
     private static KeyCheck keyCheck(FakeNode node, Set<Long> doubtful) throws IOException {
         KeyCheck keyCheck = new KeyCheck(STORY, doubtful);
-        keyCheck.take(node.address(), CONNECTIONS, WINDOW, LONG_MILLIS);
+        keyCheck.checkAll(node.address(), CONNECTIONS, WINDOW, LONG_MILLIS);
         return keyCheck;
     }
 
@@ -79,7 +79,7 @@ final class ScriptClientsTest {
     }
 
     @Test
-    void repeatsAndCountsRefusedWrites() throws IOException {
+    void retriesAndCountsRefusedWrites() throws IOException {
         try (FakeNode node = new FakeNode(0, words -> answer(words, 10, "OVERLOADED try later"))) {
             ScriptClients writers = writeAll(node);
             assertEquals(30 + 300 + 20 + 30, writers.acknowledged());
@@ -113,10 +113,10 @@ final class ScriptClientsTest {
     void keyCheckFindsEachKindOfWrongValue() throws IOException {
         try (FakeNode node = new FakeNode(0, words -> answer(words, 0, ""))) {
             writeAll(node);
-            stored.remove(Story.name(2));
-            stored.put(Story.name(0), STORY.value(0, Story.FIRST));
-            stored.put(Story.name(1), STORY.value(1, Story.FIRST));
-            stored.put(Story.name(5), STORY.value(2, Story.FIRST));
+            stored.remove(WriteSchedule.name(2));
+            stored.put(WriteSchedule.name(0), STORY.value(0, WriteSchedule.FIRST));
+            stored.put(WriteSchedule.name(1), STORY.value(1, WriteSchedule.FIRST));
+            stored.put(WriteSchedule.name(5), STORY.value(2, WriteSchedule.FIRST));
             KeyCheck keyCheck = keyCheck(node, Set.of());
             assertEquals(1, keyCheck.count(Verdict.LOST));
             assertEquals(1, keyCheck.count(Verdict.STALE));
@@ -128,16 +128,16 @@ final class ScriptClientsTest {
 
     @Test
     void allowsOldSiblingOnlyAfterUnknownWrite() {
-        Set<String> both = Set.of(STORY.value(0, Story.FIRST), STORY.value(0, Story.SECOND));
+        Set<String> both = Set.of(STORY.value(0, WriteSchedule.FIRST), STORY.value(0, WriteSchedule.SECOND));
         assertEquals(Verdict.STALE, new KeyCheck(STORY, Set.of()).judge(0, both));
         assertEquals(Verdict.EXPLAINED, new KeyCheck(STORY, Set.of(0L)).judge(0, both));
-        assertEquals(Verdict.CAME_BACK, new KeyCheck(STORY, Set.of()).judge(1, Set.of(STORY.value(1, Story.FIRST))));
+        assertEquals(Verdict.CAME_BACK, new KeyCheck(STORY, Set.of()).judge(1, Set.of(STORY.value(1, WriteSchedule.FIRST))));
     }
 
     @Test
     void reportsLostKeyEvenAfterUnknownWrite() {
-        for (int generation : List.of(Story.FIRST, Story.SECOND)) {
-            long key = generation == Story.FIRST ? 2 : 0;
+        for (int generation : List.of(WriteSchedule.FIRST, WriteSchedule.SECOND)) {
+            long key = generation == WriteSchedule.FIRST ? 2 : 0;
             assertEquals(generation, STORY.lastGeneration(key));
             assertEquals(Verdict.LOST, new KeyCheck(STORY, Set.of(key)).judge(key, Set.of()));
         }

@@ -4,7 +4,8 @@
 /// two. The killed node is restarted, and the drill measures time, memory, disk use and traffic until all replicas
 /// agree. Finally, the other two nodes are killed, and every key is read from the node that was down.
 ///
-/// Start reading at [AbsenceTest]. [Story] defines the writes, and the value that each key must have at the end.
+/// Start reading at [AbsenceTest]. [WriteSchedule] defines the writes, and the value that each key must have at the
+/// end.
 @NullMarked
 package io.murmur.load.absence;
 

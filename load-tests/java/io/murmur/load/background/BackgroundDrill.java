@@ -4,7 +4,7 @@ import io.murmur.load.codec.KeySpace;
 import io.murmur.load.codec.RespCodec;
 import io.murmur.load.generator.Generator;
 import io.murmur.load.generator.Round;
-import io.murmur.load.generator.Watch;
+import io.murmur.load.generator.RoundListener;
 import io.murmur.load.target.ProcessCpu;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -77,7 +77,7 @@ final class BackgroundDrill {
         if (cluster.kind().isBehind()) {
             cluster.stopLast();
         }
-        fill(cluster.allButLast(), missed, plan.isOfClients() ? 0 : plan.space().keys());
+        fill(cluster.allButLast(), missed, plan.loadUsesMissedKeys() ? 0 : plan.space().keys());
         if (cluster.kind().isBehind()) {
             cluster.resumeLast();
         }
@@ -105,7 +105,7 @@ final class BackgroundDrill {
             throws IOException, InterruptedException {
         run(new Round(
                 addresses,
-                _ -> new Behind(new RespCodec(space, 0, 0), first),
+                _ -> new OffsetKeys(new RespCodec(space, 0, 0), first),
                 space,
                 1,
                 FILLERS,
@@ -114,7 +114,7 @@ final class BackgroundDrill {
                 0,
                 0,
                 FILL_MILLIS_MAX,
-                Round.Aim.FILL));
+                Round.Purpose.FILL));
     }
 
     /// @param rate the requests per second, or 0 for full speed
@@ -131,10 +131,10 @@ final class BackgroundDrill {
                 rate,
                 LEAD_MILLIS,
                 millis,
-                Round.Aim.MEASURE));
+                Round.Purpose.MEASURE));
     }
 
     private static Generator.Outcome run(Round round) throws IOException, InterruptedException {
-        return new Generator().run(round, Watch.NONE);
+        return new Generator().run(round, RoundListener.NONE);
     }
 }

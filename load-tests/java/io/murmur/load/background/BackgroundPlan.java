@@ -6,7 +6,7 @@ import io.murmur.load.codec.KeySpace;
 ///
 /// @param turns the number of measurements of each cluster
 /// @param missedKeys the number of keys that are written while a node is paused
-/// @param isOfClients whether the load also uses the missed keys, so that reads find replicas that lack them
+/// @param loadUsesMissedKeys whether the load also uses the missed keys, so that reads find replicas that lack them
 /// @param perSecond the rate of the open loop; 0 for half the rate of a closed loop with the same connections
 /// @param warmUpMillis the duration of the load on each cluster before the first measurement
 /// @param phaseMillis the duration of each measurement
@@ -15,7 +15,7 @@ record BackgroundPlan(
         int turns,
         KeySpace space,
         long missedKeys,
-        boolean isOfClients,
+        boolean loadUsesMissedKeys,
         int connections,
         int readPercent,
         double perSecond,

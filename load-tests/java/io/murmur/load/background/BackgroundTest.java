@@ -84,7 +84,7 @@ public final class BackgroundTest implements Callable<Integer> {
         for (Kind kind : Kind.values()) {
             lines.add(PhaseResult.summary(phases, kind));
         }
-        options.tell(lines);
+        options.writeReport(lines);
         return PhaseResult.ratio(phases, Kind.WITH, PhaseResult::p99) <= plan.ratioMax() ? 0 : 1;
     }
 

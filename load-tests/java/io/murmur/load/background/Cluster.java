@@ -23,14 +23,14 @@ final class Cluster implements AutoCloseable {
     private static final int LAST = NODES - 1;
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final int POLL_MILLIS = 250;
-    private static final long PATIENCE_SECONDS = 300;
+    private static final long TIMEOUT_SECONDS = 300;
 
     private final Kind kind;
     private final String program;
     private final MurmurFleet fleet;
 
     /// A condition that is polled until it holds.
-    private interface Question {
+    private interface Condition {
         boolean holds() throws IOException;
     }
 
@@ -87,7 +87,7 @@ final class Cluster implements AutoCloseable {
 
     private void awaitService() throws IOException {
         for (InetSocketAddress address : all()) {
-            await("a node does not serve: " + fleet.lastWords(0), () -> isServed(address));
+            await("a node does not serve: " + fleet.logTail(0), () -> isServed(address));
         }
     }
 
@@ -103,9 +103,9 @@ final class Cluster implements AutoCloseable {
         await("replicas do not agree", new Agreement(program, fleet.httpServer(0))::isReached);
     }
 
-    private static void await(String failure, Question question) throws IOException {
-        long limitNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (!question.holds()) {
+    private static void await(String failure, Condition condition) throws IOException {
+        long limitNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (!condition.holds()) {
             if (System.nanoTime() > limitNanos) {
                 throw new IOException(failure);
             }

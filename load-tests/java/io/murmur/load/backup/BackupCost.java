@@ -3,7 +3,7 @@ package io.murmur.load.backup;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.raft.Leader;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
@@ -78,7 +78,7 @@ public final class BackupCost implements Callable<Integer> {
     ///
     /// @param peakMebibytes the peak resident memory of the program
     /// @param nodeMebibytes the highest resident memory of any node while the program ran
-    private record Ran(double seconds, long peakMebibytes, long nodeMebibytes, String output) {
+    private record ProgramResult(double seconds, long peakMebibytes, long nodeMebibytes, String output) {
 
         double uploaded() {
             Matcher found = UPLOADED.matcher(output);
@@ -97,12 +97,12 @@ public final class BackupCost implements Callable<Integer> {
         Commands.succeed(List.of(options.program().toString(), "--version"));
         findings.say(Machine.description());
         String target = data.resolve("backups").toString();
-        Ran pipe;
+        ProgramResult pipe;
         try (MurmurFleet source = start("source")) {
             pipe = report("redis-cli --pipe", pipe(source, 1));
-            Ran first = backUpBesideClient(source, target);
+            ProgramResult first = backUpBesideClient(source, target);
             pipe(source, 100);
-            Ran second = report("second backup", murmur(source, "backup", "--to", target));
+            ProgramResult second = report("second backup", murmur(source, "backup", "--to", target));
             findings.say("uploaded " + first.uploaded() + " MiB, and then " + second.uploaded() + " MiB");
             if (!(second.uploaded() < first.uploaded() / 10)) {
                 findings.fault("the second backup has uploaded a tenth or more");
@@ -110,7 +110,7 @@ public final class BackupCost implements Callable<Integer> {
         }
         try (MurmurFleet restored = start("restored");
                 RespClient client = new RespClient(restored.address(0), TIMEOUT_MILLIS)) {
-            Ran restore = report("restore", murmur(restored, "restore", "--from", target));
+            ProgramResult restore = report("restore", murmur(restored, "restore", "--from", target));
             if (!restore.output().contains("Restored " + (keys + 1) + " keys")) {
                 findings.fault("the restore is incomplete: " + restore.output());
             }
@@ -119,7 +119,7 @@ public final class BackupCost implements Callable<Integer> {
                 findings.fault("the restore was slower than redis-cli --pipe");
             }
         }
-        options.tell(findings.report());
+        options.writeReport(findings.report());
         return findings.allKept() ? 0 : 1;
     }
 
@@ -135,8 +135,8 @@ public final class BackupCost implements Callable<Integer> {
         return fleet;
     }
 
-    private Questions questionsTo(MurmurFleet fleet) {
-        return new Questions(fleet, options.program(), List.of(), List.of(), LIMIT_MILLIS);
+    private AdminClient questionsTo(MurmurFleet fleet) {
+        return new AdminClient(fleet, options.program(), List.of(), List.of(), LIMIT_MILLIS);
     }
 
     /// Returns the node to connect to. With `raft`, both ways of loading use the leader, so that neither of them
@@ -146,7 +146,7 @@ public final class BackupCost implements Callable<Integer> {
     }
 
     /// Writes every `step`-th key with `redis-cli --pipe`.
-    private Ran pipe(MurmurFleet fleet, int step) throws IOException, InterruptedException {
+    private ProgramResult pipe(MurmurFleet fleet, int step) throws IOException, InterruptedException {
         Path commands = data.resolve("commands");
         Random random = new Random(step);
         byte[] value = new byte[VALUE_BYTES];
@@ -181,14 +181,14 @@ public final class BackupCost implements Callable<Integer> {
         };
     }
 
-    private Ran backUpBesideClient(MurmurFleet fleet, String target)
+    private ProgramResult backUpBesideClient(MurmurFleet fleet, String target)
             throws IOException, InterruptedException, ExecutionException {
         // The first period lets the nodes finish the work that is left over from loading.
         for (String name : List.of("after the load", "without a backup")) {
             long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(BASELINE_SECONDS);
             findings.say("client " + name + ": " + latencies(fleet, () -> System.nanoTime() - endNanos >= 0));
         }
-        FutureTask<Ran> backup = new FutureTask<>(() -> murmur(fleet, "backup", "--to", target));
+        FutureTask<ProgramResult> backup = new FutureTask<>(() -> murmur(fleet, "backup", "--to", target));
         Thread.ofPlatform().daemon().start(backup);
         findings.say("client during the backup: " + latencies(fleet, backup::isDone));
         return report("first backup", backup.get());
@@ -220,14 +220,14 @@ public final class BackupCost implements Callable<Integer> {
                 nanos.getLast() / 1e6);
     }
 
-    private Ran murmur(MurmurFleet fleet, String... words) throws IOException, InterruptedException {
+    private ProgramResult murmur(MurmurFleet fleet, String... words) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(options.program().toString()));
         all.addAll(List.of(words));
         all.addAll(List.of("--address", fleet.httpServer(entryOf(fleet))));
         return run(fleet, new ProcessBuilder(all));
     }
 
-    private Ran run(MurmurFleet fleet, ProcessBuilder program) throws IOException, InterruptedException {
+    private ProgramResult run(MurmurFleet fleet, ProcessBuilder program) throws IOException, InterruptedException {
         Path output = data.resolve("output");
         long beganNanos = System.nanoTime();
         Process process = program.redirectErrorStream(true)
@@ -244,7 +244,7 @@ public final class BackupCost implements Callable<Integer> {
         if (process.exitValue() != 0) {
             throw new IOException(program.command() + " has failed: " + Files.readString(output));
         }
-        return new Ran((System.nanoTime() - beganNanos) / 1e9, peak, nodePeak, Files.readString(output));
+        return new ProgramResult((System.nanoTime() - beganNanos) / 1e9, peak, nodePeak, Files.readString(output));
     }
 
     private static long mebibytesOf(long pid, Pattern line) {
@@ -256,7 +256,7 @@ public final class BackupCost implements Callable<Integer> {
         }
     }
 
-    private Ran report(String name, Ran ran) {
+    private ProgramResult report(String name, ProgramResult ran) {
         String line = String.format(
                 Locale.ROOT,
                 "%s: %.1f s, at most %d MiB of memory, and %d MiB in a node",

@@ -236,7 +236,7 @@ public final class Compare implements Callable<Integer> {
         return switch (name) {
             case "murmur" -> murmur(name, murmur, folder);
             case "tls" -> encrypted(name, murmur, folder);
-            case "raft", "spread", "direct" -> led(name, murmur, folder);
+            case "raft", "spread", "direct" -> raftTarget(name, murmur, folder);
             case "passive", "paxos" -> new MurmurTarget(name, fleet(murmur, folder, "protocol = " + name));
             case "two-phase", "three-phase" ->
                 new MurmurTarget(
@@ -244,7 +244,7 @@ public final class Compare implements Callable<Integer> {
                         fleet(murmur, folder, "protocol = raft, together = off, commit = " + name),
                         RespCodec::inPairs);
             case "before" -> murmur(name, otherBuild(), folder);
-            case "raft-before", "spread-before" -> led(name, otherBuild(), folder);
+            case "raft-before", "spread-before" -> raftTarget(name, otherBuild(), folder);
             case "etcd" -> new EtcdTarget(folder);
             case "redis" -> new RedisTarget(folder);
             case "cassandra" -> new CassandraTarget(folder);
@@ -264,7 +264,7 @@ public final class Compare implements Callable<Integer> {
     }
 
     /// Starts a cluster whose default namespace uses `raft`, with either one leader or one leader per partition.
-    private static Target led(String name, Path script, Path folder) throws IOException {
+    private static Target raftTarget(String name, Path script, Path folder) throws IOException {
         String together = name.startsWith("raft") ? "on" : "off";
         MurmurFleet fleet = fleet(script, folder, "protocol = raft, together = " + together);
         MurmurTarget target = new MurmurTarget(name, fleet);

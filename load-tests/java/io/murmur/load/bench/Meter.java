@@ -1,6 +1,6 @@
 package io.murmur.load.bench;
 
-import io.murmur.load.generator.Watch;
+import io.murmur.load.generator.RoundListener;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.storage.Usage;
 import io.murmur.load.target.ProcessCpu;
@@ -10,7 +10,7 @@ import java.util.List;
 
 /// Measures the cost of a round: CPU time of the servers, of the generator and of the machine, the work that
 /// the servers did, and their memory at the end.
-public final class Meter implements Watch {
+public final class Meter implements RoundListener {
 
     private record Reading(long server, long own, long machine) {}
 

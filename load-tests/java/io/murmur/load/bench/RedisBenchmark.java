@@ -1,7 +1,7 @@
 package io.murmur.load.bench;
 
 import io.murmur.load.codec.KeySpace;
-import io.murmur.load.generator.Watch;
+import io.murmur.load.generator.RoundListener;
 import io.murmur.load.target.Target;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,7 +25,7 @@ final class RedisBenchmark {
     private static final int DEPTH = 16;
     private static final long REQUESTS_MIN = CONNECTIONS * DEPTH;
     private static final double FIRST_PER_SECOND = 5_000;
-    private static final int PATIENCE_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
     private static final int CSV_COLUMNS = 8;
 
     /// The result of one run.
@@ -88,7 +88,7 @@ final class RedisBenchmark {
         return acknowledged.getOrDefault(test, 0L);
     }
 
-    Run run(Workload test, double seconds, Watch watch) throws IOException, InterruptedException {
+    Run run(Workload test, double seconds, RoundListener watch) throws IOException, InterruptedException {
         long requests = requests(rates.getOrDefault(test, FIRST_PER_SECOND), seconds);
         InetSocketAddress address = target.primary();
         String command = PROGRAM + " -h " + address.getAddress().getHostAddress() + " -p " + address.getPort() + " "
@@ -100,7 +100,7 @@ final class RedisBenchmark {
                 .start();
         boolean ended;
         try {
-            ended = process.waitFor(PATIENCE_SECONDS + (long) seconds, TimeUnit.SECONDS);
+            ended = process.waitFor(TIMEOUT_SECONDS + (long) seconds, TimeUnit.SECONDS);
         } finally {
             process.destroyForcibly();
         }

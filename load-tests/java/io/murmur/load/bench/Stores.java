@@ -39,7 +39,7 @@ public final class Stores implements AutoCloseable {
             start("murmur", List.of(murmur.toString(), "--version"), () -> new MurmurTarget(fleet));
             start("etcd", List.of("etcd", "--version"), () -> new EtcdTarget(folder.resolve("etcd")));
             start("redis", List.of("redis-server", "--version"), () -> new RedisTarget(folder.resolve("redis")));
-            start("cassandra", CassandraTarget.QUESTION, () -> new CassandraTarget(folder.resolve("cassandra")));
+            start("cassandra", CassandraTarget.VERSION_COMMAND, () -> new CassandraTarget(folder.resolve("cassandra")));
         } catch (IOException e) {
             close();
             throw e;

@@ -4,7 +4,7 @@ import io.murmur.load.codec.KeySpace;
 import io.murmur.load.generator.Generator;
 import io.murmur.load.generator.Round;
 import io.murmur.load.generator.Tally;
-import io.murmur.load.generator.Watch;
+import io.murmur.load.generator.RoundListener;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.target.Target;
 import java.io.IOException;
@@ -61,7 +61,7 @@ public final class Turns {
     public void fill(Target target, Scenario writes) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         Tally tally = generator
-                .run(round(target, writes, FILL_SECONDS_MAX, Round.Aim.FILL), Watch.NONE)
+                .run(round(target, writes, FILL_SECONDS_MAX, Round.Purpose.FILL), RoundListener.NONE)
                 .tally();
         double taken = (System.nanoTime() - startNanos) / 1e9;
         if (tally.done() < space.keys()) {
@@ -82,7 +82,7 @@ public final class Turns {
             throws IOException, InterruptedException {
         for (Scenario scenario : scenarios) {
             if (warmUpSeconds > 0) {
-                generator.run(round(target, scenario, warmUpSeconds / scenarios.size(), Round.Aim.MEASURE), Watch.NONE);
+                generator.run(round(target, scenario, warmUpSeconds / scenarios.size(), Round.Purpose.MEASURE), RoundListener.NONE);
             }
         }
         progress.accept(String.format(Locale.ROOT, "%s: warmed up for %.1f s", target.name(), warmUpSeconds));
@@ -108,21 +108,21 @@ public final class Turns {
     }
 
     /// Runs one round that `watch` measures.
-    public Generator.Outcome run(Target target, Scenario scenario, Watch watch)
+    public Generator.Outcome run(Target target, Scenario scenario, RoundListener watch)
             throws IOException, InterruptedException {
         return generator.run(
-                round(target, scenario, seconds, scenario.flood() ? Round.Aim.FLOOD : Round.Aim.MEASURE), watch);
+                round(target, scenario, seconds, scenario.flood() ? Round.Purpose.FLOOD : Round.Purpose.MEASURE), watch);
     }
 
     private static String refusalOf(Tally tally) {
         return tally.refusal().isEmpty() ? "" : " (first: " + tally.refusal() + ")";
     }
 
-    private Round round(Target target, Scenario scenario, double time, Round.Aim aim) {
+    private Round round(Target target, Scenario scenario, double time, Round.Purpose aim) {
         long leadMillis = scenario.flood() ? FLOOD_LEAD_MILLIS : LEAD_MILLIS;
         return new Round(
                 target.addresses(),
-                address -> aim == Round.Aim.FILL
+                address -> aim == Round.Purpose.FILL
                         ? target.fillingCodec(address, space)
                         : scenario.loose() ? target.looseCodec(address, space) : target.codec(address, space),
                 space,
@@ -131,7 +131,7 @@ public final class Turns {
                 scenario.depth(),
                 scenario.readPercent(),
                 scenario.perSecond(),
-                aim == Round.Aim.FILL ? 0 : leadMillis,
+                aim == Round.Purpose.FILL ? 0 : leadMillis,
                 (long) (time * 1000),
                 aim);
     }

@@ -1,7 +1,7 @@
 package io.murmur.load.bench;
 
 import io.murmur.load.codec.KeySpace;
-import io.murmur.load.generator.Watch;
+import io.murmur.load.generator.RoundListener;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.profile.Profiler;
 import io.murmur.load.target.Quiet;
@@ -110,7 +110,7 @@ final class Workloads {
         double seconds =
                 target.name().equals(row.peer()) ? PEER_WARM_UP_SECONDS : (double) settings.warmUpSeconds() / shares;
         if (row.isPipelined()) {
-            pipeline(row, target, seconds, Watch.NONE, "warm-up");
+            pipeline(row, target, seconds, RoundListener.NONE, "warm-up");
         } else {
             turns.warmUp(target, seconds, List.of(row.scenario()));
         }
@@ -125,7 +125,7 @@ final class Workloads {
                 .measured(meter);
     }
 
-    private RedisBenchmark.Run pipeline(Workload row, Target target, double seconds, Watch watch, String phase)
+    private RedisBenchmark.Run pipeline(Workload row, Target target, double seconds, RoundListener watch, String phase)
             throws IOException, InterruptedException {
         RedisBenchmark.Run run = benchmark(target).run(row, seconds, watch);
         if (!run.error().isEmpty()) {

@@ -95,7 +95,7 @@ public final class CachingTest implements Callable<Integer> {
             for (int node = 0; node < fleet.size(); node++) {
                 fleet.configure(node, "murmur.ports.single = " + (node == READER ? port : 0) + "\n");
             }
-            Stage stage = new Stage(fleet, new Stage.Pace(0, 0, 0), data);
+            ClientCluster stage = new ClientCluster(fleet, new ClientCluster.Timing(0, 0, 0), data);
             stage.open();
             for (String name : chosen) {
                 allPassed &= run(name, port, fleet, stage);
@@ -119,7 +119,7 @@ public final class CachingTest implements Callable<Integer> {
         };
     }
 
-    private boolean run(String name, int port, MurmurFleet fleet, Stage stage)
+    private boolean run(String name, int port, MurmurFleet fleet, ClientCluster stage)
             throws IOException, InterruptedException {
         writes.clear();
         writeAll(stage, "start");
@@ -153,14 +153,14 @@ public final class CachingTest implements Callable<Integer> {
         }
     }
 
-    private void writeFor(Stage stage, String phase) throws IOException {
+    private void writeFor(ClientCluster stage, String phase) throws IOException {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (System.nanoTime() - endNanos < 0) {
             writeAll(stage, phase);
         }
     }
 
-    private void writeAll(Stage stage, String phase) throws IOException {
+    private void writeAll(ClientCluster stage, String phase) throws IOException {
         for (String key : KEYS) {
             write(
                     stage,
@@ -171,7 +171,7 @@ public final class CachingTest implements Callable<Integer> {
         }
     }
 
-    private void write(Stage stage, String key, String value, String phase) throws IOException {
+    private void write(ClientCluster stage, String key, String value, String phase) throws IOException {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_SECONDS);
         while (!stage.ask(WRITER, "SET", key, value).equals("OK")) {
             if (System.nanoTime() - endNanos > 0) {
@@ -182,7 +182,7 @@ public final class CachingTest implements Callable<Integer> {
         writes.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Write(phase, System.currentTimeMillis()));
     }
 
-    private static long getCalls(Stage stage) {
+    private static long getCalls(ClientCluster stage) {
         Matcher calls = GET_CALLS.matcher(stage.ask(READER, "INFO", "commandstats"));
         return calls.find() ? Long.parseLong(calls.group(1)) : 0;
     }

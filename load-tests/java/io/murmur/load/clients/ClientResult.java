@@ -30,8 +30,8 @@ record ClientResult(
     /// Checks the lines that a client printed.
     ///
     /// @param gapMax the longest allowed time between two turns, in seconds
-    /// @param complaint the error of the client's process; empty if there was none
-    static ClientResult of(String name, List<ClientProcess.Line> lines, Outage times, double gapMax, String complaint) {
+    /// @param processError the error of the client's process; empty if there was none
+    static ClientResult of(String name, List<ClientProcess.Line> lines, Outage times, double gapMax, String processError) {
         List<String> texts = lines.stream().map(ClientProcess.Line::text).toList();
         String version = texts.stream()
                 .filter(text -> text.startsWith("client "))
@@ -48,7 +48,7 @@ record ClientResult(
                 .toList();
         double outage = longestGap(turns, times.killedNanos(), times.servedNanos());
         double comeback = longestGap(turns, times.servedNanos(), times.endNanos());
-        String fault = complaint;
+        String fault = processError;
         if (fault.isEmpty() && steps < STEPS) {
             fault = "it ended after " + steps + " steps";
         } else if (fault.isEmpty() && Math.max(outage, comeback) > gapMax) {

@@ -19,33 +19,33 @@ final class ClientResultTest {
 
     @Test
     void acceptsClientThatContinues() {
-        ClientResult told = told(ClientResult.STEPS, 9, 12, 14, 16, 18, 21, 23, 26, 28, 29);
-        assertTrue(told.hasPassed(), told.fault());
-        assertEquals("1.2.3", told.version());
-        assertEquals(3, told.outage(), "a gap counts whole if it begins before the kill, or ends after the return");
-        assertEquals(3, told.comeback());
+        ClientResult result = result(ClientResult.STEPS, 9, 12, 14, 16, 18, 21, 23, 26, 28, 29);
+        assertTrue(result.hasPassed(), result.fault());
+        assertEquals("1.2.3", result.version());
+        assertEquals(3, result.outage(), "a gap counts whole if it begins before the kill, or ends after the return");
+        assertEquals(3, result.comeback());
     }
 
     @Test
     void rejectsClientThatStopsWhileNodeIsDown() {
         assertFalse(
-                told(ClientResult.STEPS, 9, 14, 16, 18, 20, 22, 24, 26, 28, 30).hasPassed());
+                result(ClientResult.STEPS, 9, 14, 16, 18, 20, 22, 24, 26, 28, 30).hasPassed());
     }
 
     @Test
     void rejectsClientThatNeverContinues() {
-        ClientResult told = told(ClientResult.STEPS, 8, 9);
-        assertFalse(told.hasPassed());
-        assertEquals(11, told.outage());
+        ClientResult result = result(ClientResult.STEPS, 8, 9);
+        assertFalse(result.hasPassed());
+        assertEquals(11, result.outage());
     }
 
     @Test
     void rejectsClientThatSkipsStep() {
         assertFalse(
-                told(ClientResult.STEPS - 1, IntStream.range(8, 31).toArray()).hasPassed());
+                result(ClientResult.STEPS - 1, IntStream.range(8, 31).toArray()).hasPassed());
     }
 
-    private static ClientResult told(int steps, int... turnSeconds) {
+    private static ClientResult result(int steps, int... turnSeconds) {
         List<ClientProcess.Line> lines = new ArrayList<>(List.of(new ClientProcess.Line("client a-client 1.2.3", 0)));
         IntStream.range(0, steps).forEach(step -> lines.add(new ClientProcess.Line("passed step-" + step, 0)));
         for (int second : turnSeconds) {

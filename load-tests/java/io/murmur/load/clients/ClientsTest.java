@@ -66,14 +66,14 @@ public final class ClientsTest implements Callable<Integer> {
             }
             return 0;
         }
-        Stage.Pace pace = new Stage.Pace((long) (steadySeconds * 1000), (long) (deadSeconds * 1000), gapSeconds);
+        ClientCluster.Timing pace = new ClientCluster.Timing((long) (steadySeconds * 1000), (long) (deadSeconds * 1000), gapSeconds);
         boolean allPassed = true;
         try (MurmurFleet fleet = new MurmurFleet(murmur.toAbsolutePath(), data.resolve("murmur"), Map.of())) {
-            Stage stage = new Stage(fleet, pace, data);
+            ClientCluster stage = new ClientCluster(fleet, pace, data);
             stage.open();
             System.out.println(ClientResult.head());
             for (String client : clients) {
-                ClientResult told = stage.tell(client);
+                ClientResult told = stage.runClient(client);
                 System.out.println(told.line());
                 allPassed &= told.hasPassed() || (!told.isInstalled() && names.isEmpty());
             }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class Conversation {
 
     /// Groups of commands that do not access data.
-    private static final Set<String> INTRODUCTION = Set.of("connection", "server", "cluster");
+    private static final Set<String> HANDSHAKE_GROUPS = Set.of("connection", "server", "cluster");
 
     private static final int ANSWER_CHARACTERS_MAX = 60;
     private static final int BEGINNING_CHARACTERS = 40;
@@ -36,7 +36,7 @@ final class Conversation {
     synchronized void addCommand(String shown) {
         List<String> words = List.of(shown.substring(2, shown.length() - 2).split("\", \"", -1));
         CommandFacts facts = commands.find(words.getFirst().toUpperCase(Locale.ROOT));
-        isOver |= facts != null && !INTRODUCTION.contains(facts.group());
+        isOver |= facts != null && !HANDSHAKE_GROUPS.contains(facts.group());
         if (!isOver) {
             unanswered++;
             lines.add("> "

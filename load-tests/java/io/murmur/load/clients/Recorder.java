@@ -22,7 +22,7 @@ final class Recorder {
 
     private static final Path TRANSCRIPTS = Path.of("src", "test", "resources", "scenarios", "redis");
     private static final int SERVERS = 3;
-    private static final int PATIENCE_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 300;
 
     private final Path folder;
     private final CommandTable commands;
@@ -48,13 +48,13 @@ final class Recorder {
             }
             List<Integer> ports = proxies.stream().map(RecordingProxy::port).toList();
             fixture.announce(ports);
-            try (ClientProcess teller =
+            try (ClientProcess clientProcess =
                     new ClientProcess(name, ports.stream().map(Ports::loopback).toList(), folder)) {
                 // By then the client has talked to every node.
-                if (!teller.awaitLine("passed keys", PATIENCE_SECONDS)) {
-                    return name + ": " + teller.errorOutput();
+                if (!clientProcess.awaitLine("passed keys", TIMEOUT_SECONDS)) {
+                    return name + ": " + clientProcess.errorOutput();
                 }
-                return write(name, teller.lines().getFirst().text().substring("client ".length()), proxies);
+                return write(name, clientProcess.lines().getFirst().text().substring("client ".length()), proxies);
             }
         } finally {
             for (RecordingProxy ear : proxies) {

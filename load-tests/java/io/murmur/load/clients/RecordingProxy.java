@@ -85,14 +85,14 @@ final class RecordingProxy implements AutoCloseable {
     }
 
     /// Records data, and forwards it in the same chunks in which it arrived.
-    private static void pass(Socket from, Socket to, Consumer<String> heard) {
+    private static void pass(Socket from, Socket to, Consumer<String> recorder) {
         try (from;
                 to) {
             InputStream in = new BufferedInputStream(from.getInputStream());
             OutputStream out = new BufferedOutputStream(to.getOutputStream());
             ReplyReader messages = new ReplyReader(new Copying(in, out));
             while (true) {
-                heard.accept(messages.read());
+                recorder.accept(messages.read());
                 if (in.available() == 0) {
                     out.flush();
                 }

@@ -25,7 +25,7 @@ public interface Codec {
     /// Consumes the complete parts of the reply from `in`. Writes any acknowledgements that the protocol requires
     /// to `out`.
     ///
-    /// @throws BrokenDialogueException if the server violated the protocol or closed the connection
+    /// @throws BrokenConnectionException if the server violated the protocol or closed the connection
     Reply decode(ByteBuffer in, ByteBuffer out);
 
     /// Returns the message of the server's last error. It is empty if there was no error, or if the protocol has no

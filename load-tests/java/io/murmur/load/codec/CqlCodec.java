@@ -99,7 +99,7 @@ public final class CqlCodec implements Codec {
             int head = in.position();
             int bytes = in.getInt(head + 5);
             if (bytes < 0 || bytes > BODY_BYTES_MAX || in.get(head + 1) != 0) {
-                throw new BrokenDialogueException("a reply of " + bytes + " bytes, or with more than was asked for");
+                throw new BrokenConnectionException("a reply of " + bytes + " bytes, or with more than was asked for");
             }
             if (in.remaining() < HEAD_BYTES + bytes) {
                 break;
@@ -117,11 +117,11 @@ public final class CqlCodec implements Codec {
                 if (isPrepared()) {
                     finish(outcome(body));
                 } else {
-                    learnName(body, out);
+                    storeStatementId(body, out);
                 }
             }
             case ERROR -> refuse(body);
-            default -> throw new BrokenDialogueException("a reply of kind " + kind);
+            default -> throw new BrokenConnectionException("a reply of kind " + kind);
         }
     }
 
@@ -133,7 +133,7 @@ public final class CqlCodec implements Codec {
     }
 
     /// Stores the id of a prepared statement. In the reply, the id follows the kind of the result.
-    private void learnName(ByteBuffer body, ByteBuffer out) {
+    private void storeStatementId(ByteBuffer body, ByteBuffer out) {
         byte[] name = new byte[body.getShort(4)];
         body.get(6, name);
         names.add(name);
@@ -154,7 +154,7 @@ public final class CqlCodec implements Codec {
         body.get(6, sentence);
         refusal = new String(sentence, StandardCharsets.UTF_8);
         if (!isPrepared()) {
-            throw new BrokenDialogueException("the server did not prepare the statements: " + refusal);
+            throw new BrokenConnectionException("the server did not prepare the statements: " + refusal);
         }
         finish(Reply.REFUSED);
     }

@@ -86,7 +86,7 @@ final class CqlCodecTest {
 
     @Test
     void failsIfServerCannotPrepareStatements() {
-        assertThrows(BrokenDialogueException.class, () -> codec.decode(frames(READY, REFUSED), out));
+        assertThrows(BrokenConnectionException.class, () -> codec.decode(frames(READY, REFUSED), out));
     }
 
     private void prepare() {

@@ -130,12 +130,12 @@ final class EtcdCodecTest {
     void failsWhenServerClosesConnection() {
         codec.encode(Operation.SET, 3, out);
         ByteBuffer end = frames("000008 07 00 00000000 0000000000000000");
-        assertThrows(BrokenDialogueException.class, () -> codec.decode(end, out));
+        assertThrows(BrokenConnectionException.class, () -> codec.decode(end, out));
     }
 
     @Test
     void failsWhenSendWindowIsExhausted() {
-        assertThrows(BrokenDialogueException.class, () -> {
+        assertThrows(BrokenConnectionException.class, () -> {
             for (int index = 0; index < 1_000; index++) {
                 codec.encode(Operation.SET, 3, out.clear());
             }

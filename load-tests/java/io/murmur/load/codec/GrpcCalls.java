@@ -57,7 +57,7 @@ public final class GrpcCalls {
         putHeaders(path, out);
         sendWindowBytes -= MESSAGE_HEAD_BYTES + messageBytes;
         if (sendWindowBytes < 0) {
-            throw new BrokenDialogueException("the server opened no window for the next request");
+            throw new BrokenConnectionException("the server opened no window for the next request");
         }
         frame(out, MESSAGE_HEAD_BYTES + messageBytes, DATA, END_STREAM, stream);
         out.put((byte) 0).putInt(messageBytes);
@@ -95,7 +95,7 @@ public final class GrpcCalls {
             int start = in.position();
             int bytes = ((in.getShort(start) & 0xffff) << 8) | (in.get(start + 2) & 0xff);
             if (bytes > PAYLOAD_BYTES_MAX) {
-                throw new BrokenDialogueException("frame of " + bytes + " bytes");
+                throw new BrokenConnectionException("frame of " + bytes + " bytes");
             }
             if (in.remaining() < FRAME_HEAD_BYTES + bytes) {
                 break;
@@ -128,7 +128,7 @@ public final class GrpcCalls {
             case SETTINGS -> acknowledge(out, flags, SETTINGS, in.slice(payload, 0));
             case PING -> acknowledge(out, flags, PING, in.slice(payload, bytes));
             case WINDOW_UPDATE -> sendWindowBytes += of == 0 ? in.getInt(payload) & 0x7fffffff : 0;
-            case GO_AWAY -> throw new BrokenDialogueException("the server is closing the connection");
+            case GO_AWAY -> throw new BrokenConnectionException("the server is closing the connection");
             default -> {
                 // Header blocks, priorities and unknown frames can be ignored.
             }
@@ -141,7 +141,7 @@ public final class GrpcCalls {
     /// Collects a part of a message, because its prefix and its body may arrive in separate frames.
     private void gather(ByteBuffer in, int payload, int bytes, int flags) {
         if ((flags & PADDED) != 0 || bytes > message.remaining()) {
-            throw new BrokenDialogueException(
+            throw new BrokenConnectionException(
                     "a message that is padded or of more than " + PAYLOAD_BYTES_MAX + " bytes");
         }
         message.put(in.slice(payload, bytes));

@@ -119,7 +119,7 @@ public final class RespCodec implements Codec {
             case '-' -> refused(in, start + 1, end);
             case '*' -> several((int) number(in, start + 1, end));
             case '$' -> bulk(in, start, number(in, start + 1, end));
-            default -> throw new BrokenDialogueException("no reply starts with " + (char) kind);
+            default -> throw new BrokenConnectionException("no reply starts with " + (char) kind);
         };
     }
 

@@ -67,7 +67,7 @@ final class RespCodecTest {
 
     @Test
     void failsOnInvalidReply() {
-        assertThrows(BrokenDialogueException.class, () -> replyToGet("HTTP/1.1 400\r\n"));
+        assertThrows(BrokenConnectionException.class, () -> replyToGet("HTTP/1.1 400\r\n"));
     }
 
     private Reply replyToSet(String answer) {

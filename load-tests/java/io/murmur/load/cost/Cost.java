@@ -63,7 +63,7 @@ public final class Cost implements Callable<Integer> {
                 + " without what idle nodes and the second client cost");
         lines.add("- second client: 100 SETs and GETs a second during that time, timed from when each was due\n");
         lines.addAll(table.lines());
-        options.tell(lines);
+        options.writeReport(lines);
         return table.passes() ? 0 : 1;
     }
 

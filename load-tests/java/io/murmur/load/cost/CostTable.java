@@ -30,8 +30,8 @@ final class CostTable {
         }
     }
 
-    void fault(String sentence) {
-        faults.add(sentence);
+    void fault(String message) {
+        faults.add(message);
     }
 
     private String row(Step step, String comparison) {

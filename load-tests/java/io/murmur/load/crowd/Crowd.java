@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// Many clients of one server that all behave in the same [Manner].
+/// Many clients of one server that all behave in the same [CrowdBehaviour].
 ///
 /// One thread connects the clients and sends their data as fast as the server accepts it. Until the crowd is closed,
 /// the thread replaces each client that was disconnected. The counters may be read from any thread.
@@ -21,7 +21,7 @@ final class Crowd implements AutoCloseable {
     private static final long TURN_NANOS = 1_000_000;
 
     private final InetSocketAddress server;
-    private final Manner manner;
+    private final CrowdBehaviour manner;
     private final int size;
     private final ByteBuffer words;
     private final List<Member> members = new ArrayList<>();
@@ -39,7 +39,7 @@ final class Crowd implements AutoCloseable {
     private record Member(SocketChannel channel, ByteBuffer unsent) {}
 
     /// Starts to connect `size` clients to a server.
-    Crowd(InetSocketAddress server, Manner manner, int size) {
+    Crowd(InetSocketAddress server, CrowdBehaviour manner, int size) {
         this.server = server;
         this.manner = manner;
         this.size = size;

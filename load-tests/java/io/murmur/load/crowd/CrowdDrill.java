@@ -4,7 +4,7 @@ import io.murmur.load.codec.RespCodec;
 import io.murmur.load.generator.Generator;
 import io.murmur.load.generator.Round;
 import io.murmur.load.generator.Tally;
-import io.murmur.load.generator.Watch;
+import io.murmur.load.generator.RoundListener;
 import io.murmur.load.meter.Gauges;
 import io.murmur.load.storage.Usage;
 import io.murmur.load.target.Caller;
@@ -45,17 +45,17 @@ final class CrowdDrill {
     /// Runs the whole test.
     ///
     /// @return the results of each phase
-    List<CrowdImpact> run(List<Manner> manners) throws IOException, InterruptedException {
+    List<CrowdImpact> run(List<CrowdBehaviour> manners) throws IOException, InterruptedException {
         for (int node = 0; node < fleet.size(); node++) {
             fleet.start(node);
         }
         prepare();
-        load(0, FILL_MILLIS_MAX, Round.Aim.FILL);
+        load(0, FILL_MILLIS_MAX, Round.Purpose.FILL);
         // Warm up at full speed. Otherwise the JIT compilers would keep one of two cores busy for minutes.
-        load(0, plan.warmUpMillis(), Round.Aim.MEASURE);
+        load(0, plan.warmUpMillis(), Round.Purpose.MEASURE);
         measureAlone("alone");
-        for (Manner manner : manners) {
-            if (manner == Manner.SUBSCRIBED) {
+        for (CrowdBehaviour manner : manners) {
+            if (manner == CrowdBehaviour.SUBSCRIBED) {
                 measureWithSubscribers();
             } else {
                 measureWithCrowd(manner);
@@ -66,11 +66,11 @@ final class CrowdDrill {
     }
 
     private void prepare() throws IOException {
-        String large = "x".repeat(Manner.LARGE_BYTES);
+        String large = "x".repeat(CrowdBehaviour.LARGE_BYTES);
         for (int node = 0; node < fleet.size(); node++) {
             for (int poll = 0; !isWritten(fleet.address(node), large); poll++) {
                 if (poll > POLLS_MAX) {
-                    throw new IOException("node " + node + " does not serve: " + fleet.lastWords(node));
+                    throw new IOException("node " + node + " does not serve: " + fleet.logTail(node));
                 }
                 Pause.millis(POLL_MILLIS);
             }
@@ -79,7 +79,7 @@ final class CrowdDrill {
 
     private static boolean isWritten(InetSocketAddress address, String value) {
         try (Caller caller = new Caller(address, TIMEOUT_MILLIS)) {
-            return caller.connect() && caller.call("SET", Manner.LARGE_KEY, value) != null;
+            return caller.connect() && caller.call("SET", CrowdBehaviour.LARGE_KEY, value) != null;
         } catch (IOException e) {
             return false;
         }
@@ -87,14 +87,14 @@ final class CrowdDrill {
 
     private void measureAlone(String what) throws IOException, InterruptedException {
         long cut = metric("murmur_redis_connections_cut_total");
-        note(what, load(plan.perSecond(), plan.phaseMillis(), Round.Aim.MEASURE), 0, 0, cut);
+        note(what, load(plan.perSecond(), plan.phaseMillis(), Round.Purpose.MEASURE), 0, 0, cut);
     }
 
-    private void measureWithCrowd(Manner manner) throws IOException, InterruptedException {
+    private void measureWithCrowd(CrowdBehaviour manner) throws IOException, InterruptedException {
         long cut = metric("murmur_redis_connections_cut_total");
         try (Crowd crowd = new Crowd(fleet.address(0), manner, manner.sizeOf(plan.crowd()))) {
-            Tally others = load(plan.perSecond(), plan.phaseMillis(), Round.Aim.MEASURE);
-            if (manner == Manner.BLOCKED && crowd.received() > 0) {
+            Tally others = load(plan.perSecond(), plan.phaseMillis(), Round.Purpose.MEASURE);
+            if (manner == CrowdBehaviour.BLOCKED && crowd.received() > 0) {
                 throw new IOException("clients that should be blocked got a reply");
             }
             note(manner.label(), others, crowd.connected(), crowd.refused(), cut);
@@ -104,15 +104,15 @@ final class CrowdDrill {
     /// Measures with a crowd of subscribers. Their messages are published on another node.
     private void measureWithSubscribers() throws IOException, InterruptedException {
         long cut = metric("murmur_redis_connections_cut_total");
-        int few = Manner.SLOW.sizeOf(plan.crowd());
+        int few = CrowdBehaviour.SLOW.sizeOf(plan.crowd());
         long briefMillis = Math.min(plan.phaseMillis(), COMING_MILLIS);
         try (Publisher _ = new Publisher(fleet.address(1));
-                Crowd quick = new Crowd(fleet.address(0), Manner.SUBSCRIBED, plan.crowd() - few)) {
-            note("subscribing", load(plan.perSecond(), briefMillis, Round.Aim.MEASURE), quick.connected(), 0, cut);
-            try (Crowd slow = new Crowd(fleet.address(0), Manner.SLOW, few)) {
-                Tally others = load(plan.perSecond(), plan.phaseMillis(), Round.Aim.MEASURE);
+                Crowd quick = new Crowd(fleet.address(0), CrowdBehaviour.SUBSCRIBED, plan.crowd() - few)) {
+            note("subscribing", load(plan.perSecond(), briefMillis, Round.Purpose.MEASURE), quick.connected(), 0, cut);
+            try (Crowd slow = new Crowd(fleet.address(0), CrowdBehaviour.SLOW, few)) {
+                Tally others = load(plan.perSecond(), plan.phaseMillis(), Round.Purpose.MEASURE);
                 note(
-                        Manner.SUBSCRIBED.label(),
+                        CrowdBehaviour.SUBSCRIBED.label(),
                         others,
                         slow.connected() + quick.connected(),
                         slow.refused() + quick.refused(),
@@ -122,7 +122,7 @@ final class CrowdDrill {
             // The subscribers disconnect while the regular clients are being measured.
             var later = CompletableFuture.delayedExecutor(LEAD_MILLIS * 3 / 2, TimeUnit.MILLISECONDS);
             var left = CompletableFuture.runAsync(quick::close, later);
-            Tally others = load(plan.perSecond(), briefMillis, Round.Aim.MEASURE);
+            Tally others = load(plan.perSecond(), briefMillis, Round.Purpose.MEASURE);
             left.join();
             note("leaving", others, 0, 0, cut);
         }
@@ -139,8 +139,8 @@ final class CrowdDrill {
         return Gauges.of(fleet.httpServer(0)).sum(name);
     }
 
-    private Tally load(double perSecond, long millis, Round.Aim aim) throws IOException, InterruptedException {
-        boolean fills = aim == Round.Aim.FILL;
+    private Tally load(double perSecond, long millis, Round.Purpose aim) throws IOException, InterruptedException {
+        boolean fills = aim == Round.Purpose.FILL;
         Round round = new Round(
                 IntStream.range(0, fleet.size()).mapToObj(fleet::address).toList(),
                 _ -> new RespCodec(plan.space(), 0, 0),
@@ -153,6 +153,6 @@ final class CrowdDrill {
                 fills ? 0 : LEAD_MILLIS,
                 millis,
                 aim);
-        return new Generator().run(round, Watch.NONE).tally();
+        return new Generator().run(round, RoundListener.NONE).tally();
     }
 }

@@ -8,12 +8,12 @@ import java.util.Locale;
 /// The effect of a crowd on the regular clients and on the node.
 ///
 /// @param what a description of the crowd's behaviour
-/// @param come the number of connections that the crowd made
+/// @param connected the number of connections that the crowd made
 /// @param refused the number of the crowd's connections that failed
 /// @param open the node's open connections at the end, including those of regular clients
-/// @param cut the number of connections that the node closed during the phase
+/// @param closedByNode the number of connections that the node closed during the phase
 /// @param rssMib the node's resident memory at the end
-record CrowdImpact(String what, Tally others, long come, long refused, long open, long cut, long rssMib) {
+record CrowdImpact(String what, Tally others, long connected, long refused, long open, long closedByNode, long rssMib) {
 
     String line() {
         return String.format(
@@ -25,9 +25,9 @@ record CrowdImpact(String what, Tally others, long come, long refused, long open
                 others.latencyMillis(99),
                 others.latencyMillis(100),
                 failed(),
-                come,
+                connected,
                 open,
-                cut,
+                closedByNode,
                 rssMib);
     }
 

@@ -7,7 +7,7 @@ import io.murmur.load.codec.KeySpace;
 /// @param space the keys of the regular clients
 /// @param connections the number of connections of the regular clients
 /// @param perSecond the request rate of the regular clients, half reads and half writes
-/// @param crowd the number of idle clients. Some other crowds are smaller ([Manner#sizeOf])
+/// @param crowd the number of idle clients. Some other crowds are smaller ([CrowdBehaviour#sizeOf])
 /// @param phaseMillis how long each crowd stays connected
 /// @param rssMibMax the limit for the node's peak resident memory
 /// @param waitMillisMax the longest time that a regular client may wait for a reply

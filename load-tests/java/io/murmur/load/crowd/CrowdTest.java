@@ -32,10 +32,10 @@ public final class CrowdTest implements Callable<Integer> {
         ACTIVE,
         RAFT;
 
-        List<Manner> manners() {
+        List<CrowdBehaviour> manners() {
             return this == RAFT
-                    ? List.of(Manner.BLOCKED, Manner.SUBSCRIBED)
-                    : List.of(Manner.IDLE, Manner.STORM, Manner.HALF, Manner.LONG, Manner.DEAF);
+                    ? List.of(CrowdBehaviour.BLOCKED, CrowdBehaviour.SUBSCRIBED)
+                    : List.of(CrowdBehaviour.IDLE, CrowdBehaviour.STORM, CrowdBehaviour.HALF, CrowdBehaviour.LONG, CrowdBehaviour.DEAF);
         }
     }
 
@@ -88,14 +88,14 @@ public final class CrowdTest implements Callable<Integer> {
         List<String> lines = new ArrayList<>();
         lines.add(Machine.description() + "; " + Machine.disk(data));
         // Leave enough connections for the regular clients, which must not be rejected.
-        String room = "murmur.redis.connections-max = " + (crowd + 1_000) + "\n";
+        String connectionLimit = "murmur.redis.connections-max = " + (crowd + 1_000) + "\n";
         List<String> faults = new ArrayList<>();
         for (Protocol protocol : protocols) {
             String name = protocol.name().toLowerCase(Locale.ROOT);
             String namespace = "murmur.namespaces.default.protocol = " + name;
             lines.add(namespace);
             try (MurmurFleet fleet =
-                    new MurmurFleet(options.program(), data.resolve(name), Map.of(), room + namespace + "\n")) {
+                    new MurmurFleet(options.program(), data.resolve(name), Map.of(), connectionLimit + namespace + "\n")) {
                 for (CrowdImpact felt : new CrowdDrill(fleet, plan, System.err::println).run(protocol.manners())) {
                     lines.add(felt.line());
                     faults.addAll(felt.faults(plan));
@@ -103,7 +103,7 @@ public final class CrowdTest implements Callable<Integer> {
             }
         }
         lines.addAll(faults.isEmpty() ? List.of("The regular clients were served within the limits.") : faults);
-        options.tell(lines);
+        options.writeReport(lines);
         return faults.isEmpty() ? 0 : 1;
     }
 

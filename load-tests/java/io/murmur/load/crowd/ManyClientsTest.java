@@ -19,10 +19,10 @@ class ManyClientsTest {
 
     @ParameterizedTest
     @EnumSource
-    void servesRegularClientsDuringCrowd(Manner manner) throws IOException {
+    void servesRegularClientsDuringCrowd(CrowdBehaviour manner) throws IOException {
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory());
                 RawClient other = fixture.connect()) {
-            assertEquals("OK", other.ask("SET", Manner.LARGE_KEY, "x".repeat(Manner.LARGE_BYTES)));
+            assertEquals("OK", other.ask("SET", CrowdBehaviour.LARGE_KEY, "x".repeat(CrowdBehaviour.LARGE_BYTES)));
             InetSocketAddress server = new InetSocketAddress(InetAddress.getLoopbackAddress(), fixture.port());
             try (Crowd crowd = new Crowd(server, manner, SIZE)) {
                 ServerFixture.await(() -> crowd.connected() >= SIZE, "the crowd");

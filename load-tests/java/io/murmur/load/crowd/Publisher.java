@@ -26,7 +26,7 @@ final class Publisher implements AutoCloseable {
     }
 
     private void run(InetSocketAddress server) {
-        String large = "x".repeat(Manner.LARGE_BYTES);
+        String large = "x".repeat(CrowdBehaviour.LARGE_BYTES);
         long began = System.nanoTime();
         try (Caller caller = new Caller(server, TIMEOUT_MILLIS)) {
             if (!caller.connect()) {

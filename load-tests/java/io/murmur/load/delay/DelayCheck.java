@@ -146,10 +146,10 @@ public final class DelayCheck {
         Thread waker = holdSyncs(data.resolve("murmur").resolve(MurmurFleet.name(leader)));
         writer.send("SET", RAFT_KEY, "v");
         Pause.millis(DELAY_MILLIS / 10);
-        ReportedTrace told = ReportedTrace.of(reader, "GET", RAFT_KEY);
+        ReportedTrace trace = ReportedTrace.of(reader, "GET", RAFT_KEY);
         waker.join();
         var _ = writer.receive();
-        return told;
+        return trace;
     }
 
     private InetSocketAddress address(int node) {
@@ -165,7 +165,7 @@ public final class DelayCheck {
         all.sort(Comparator.comparingDouble(ReportedTrace::difference));
         ReportedTrace median = all.get(ROUNDS / 2);
         double found =
-                all.stream().mapToDouble(told -> shareOf(part, told)).sorted().toArray()[ROUNDS / 2];
+                all.stream().mapToDouble(trace -> shareOf(part, trace)).sorted().toArray()[ROUNDS / 2];
         boolean isWell = median.difference() <= DIFFERENCE_MAX && found >= FOUND_MIN;
         allWell &= isWell;
         System.out.printf(
@@ -181,8 +181,8 @@ public final class DelayCheck {
     }
 
     /// Returns the time of a stage, relative to the command's latency or to the delay, whichever is longer.
-    private static double shareOf(String part, ReportedTrace told) {
-        return (double) told.timeOf(part) / Math.max(told.measured(), TimeUnit.MILLISECONDS.toMicros(DELAY_MILLIS));
+    private static double shareOf(String part, ReportedTrace trace) {
+        return (double) trace.timeOf(part) / Math.max(trace.measured(), TimeUnit.MILLISECONDS.toMicros(DELAY_MILLIS));
     }
 
     /// Traces a command while the other nodes are paused. Requests to them wait in their socket buffers.
@@ -192,17 +192,17 @@ public final class DelayCheck {
             Pause.millis(DELAY_MILLIS);
             signal("-CONT", others);
         });
-        ReportedTrace told = ReportedTrace.of(client, "SET", key, "v");
+        ReportedTrace trace = ReportedTrace.of(client, "SET", key, "v");
         waker.join();
-        return told;
+        return trace;
     }
 
     /// Traces a command whose own batch has a slow sync.
     private ReportedTrace withSlowSyncs(RespClient client, String key) throws Exception {
         Thread waker = holdSyncs();
-        ReportedTrace told = ReportedTrace.of(client, "SET", key, "v");
+        ReportedTrace trace = ReportedTrace.of(client, "SET", key, "v");
         waker.join();
-        return told;
+        return trace;
     }
 
     /// Traces a command that arrives while another client's write is being synced.
@@ -211,10 +211,10 @@ public final class DelayCheck {
         try (RespClient second = new RespClient(address(0), TIMEOUT_MILLIS)) {
             second.send("SET", "other", "v");
             Pause.millis(DELAY_MILLIS / 10);
-            ReportedTrace told = ReportedTrace.of(client, "SET", ACTIVE_KEY, "v");
+            ReportedTrace trace = ReportedTrace.of(client, "SET", ACTIVE_KEY, "v");
             waker.join();
             var _ = second.receive();
-            return told;
+            return trace;
         }
     }
 
@@ -222,9 +222,9 @@ public final class DelayCheck {
         Thread waker = holdSyncs();
         client.send("SET", ACTIVE_KEY, "first");
         Pause.millis(DELAY_MILLIS / 10);
-        ReportedTrace told = ReportedTrace.behind(1, client, "SET", ACTIVE_KEY, "v");
+        ReportedTrace trace = ReportedTrace.behind(1, client, "SET", ACTIVE_KEY, "v");
         waker.join();
-        return told;
+        return trace;
     }
 
     /// Blocks the syncs of all nodes until the delay is over.

@@ -74,13 +74,13 @@ public final class DelayCost {
         Turn first = new Turn(clock + 1_000);
         trace.step(first);
         trace.ask(SELF, 1, false);
-        first.leave(clock + 2_000);
+        first.markSent(clock + 2_000);
         Turn second = new Turn(clock + 100_000);
         trace.step(second, SELF, 1, new ServiceTime(clock + 99_000, 20_000, 70_000));
         for (NodeId other : OTHERS) {
             trace.ask(other, 1, false);
         }
-        second.leave(clock + 102_000);
+        second.markSent(clock + 102_000);
         trace.step(new Turn(clock + 300_000), OTHERS.getFirst(), 1, new ServiceTime(clock + 290_000, 20_000, 70_000));
         trace.conclude();
         trace.answeredAt(clock + 301_000);

@@ -10,14 +10,14 @@ import java.util.stream.IntStream;
 
 /// A view of the nodes as an application's clients see them. Each client first connects to its own node.
 ///
-/// @param homes the node that each client connects to first. The node numbers of this [Fleet] are indexes into this
-///     list
-/// @param roam whether a client that cannot connect to its node fails over to the other nodes
-public record Clients(MurmurFleet nodes, List<Integer> homes, List<String> login, boolean roam) implements Fleet {
+/// @param firstNodes the node that each client connects to first. The node numbers of this [Fleet] are indexes into
+///     this list
+/// @param failsOver whether a client that cannot connect to its node fails over to the other nodes
+public record Clients(MurmurFleet nodes, List<Integer> firstNodes, List<String> login, boolean failsOver) implements Fleet {
 
     @Override
     public Caller caller(int node, int timeoutMillis) {
-        List<InetSocketAddress> addresses = IntStream.range(0, roam ? size() : 1)
+        List<InetSocketAddress> addresses = IntStream.range(0, failsOver ? size() : 1)
                 .mapToObj(next -> address((node + next) % size()))
                 .toList();
         return new Caller(addresses, login, timeoutMillis);
@@ -25,27 +25,27 @@ public record Clients(MurmurFleet nodes, List<Integer> homes, List<String> login
 
     @Override
     public int size() {
-        return homes.size();
+        return firstNodes.size();
     }
 
     @Override
     public InetSocketAddress address(int node) {
-        return nodes.address(homes.get(node));
+        return nodes.address(firstNodes.get(node));
     }
 
     @Override
     public void start(int node) throws IOException {
-        nodes.start(homes.get(node));
+        nodes.start(firstNodes.get(node));
     }
 
     @Override
     public void kill(int node) {
-        nodes.kill(homes.get(node));
+        nodes.kill(firstNodes.get(node));
     }
 
     @Override
-    public String lastWords(int node) throws IOException {
-        return nodes.lastWords(homes.get(node));
+    public String logTail(int node) throws IOException {
+        return nodes.logTail(firstNodes.get(node));
     }
 
     @Override

@@ -60,7 +60,7 @@ public final class DrillOptions {
     }
 
     /// Writes the report to standard output and to its file.
-    public void tell(List<String> lines) throws IOException {
+    public void writeReport(List<String> lines) throws IOException {
         lines.forEach(System.out::println);
         Files.write(report(), lines);
     }

@@ -29,12 +29,12 @@ public final class Findings {
         lines.add(line);
     }
 
-    public void fault(String sentence) {
-        faults.add(sentence);
+    public void fault(String message) {
+        faults.add(message);
     }
 
-    public void faults(Collection<String> sentences) {
-        faults.addAll(sentences);
+    public void faults(Collection<String> messages) {
+        faults.addAll(messages);
     }
 
     /// Checks that clients got only the documented errors.

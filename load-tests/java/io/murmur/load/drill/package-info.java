@@ -1,5 +1,5 @@
 /// Common parts of the load tests that start Murmur nodes: command-line options ([DrillOptions]), data directories
-/// ([Folders]), client connections ([Clients]), an operator's requests ([Questions]), and the report ([Findings]).
+/// ([Folders]), client connections ([Clients]), an operator's requests ([AdminClient]), and the report ([Findings]).
 @NullMarked
 package io.murmur.load.drill;
 

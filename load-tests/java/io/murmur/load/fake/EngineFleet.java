@@ -26,11 +26,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Three fake in-memory nodes that share one command engine, and support transactions. They serve while at least two
-/// nodes run. They are linearizable unless a [Lie] is chosen.
+/// nodes run. They are linearizable unless a [Defect] is chosen.
 public final class EngineFleet implements Fleet {
 
     /// A deliberate bug that takes effect when a node is killed.
-    public enum Lie {
+    public enum Defect {
         NONE,
         /// The last change to each key is undone, once.
         FORGETS,
@@ -46,7 +46,7 @@ public final class EngineFleet implements Fleet {
     private static final byte[] APPEND = "APPEND".getBytes(StandardCharsets.US_ASCII);
     private static final Reply DOWN = new Reply.Failure("CLUSTERDOWN", "too few nodes");
 
-    private final Lie lie;
+    private final Defect defect;
     private final Engine engine = new Engine(1 << 20);
     private final List<Integer> ports = Ports.free(NODES);
     private final List<@Nullable FakeNode> nodes = new ArrayList<>();
@@ -57,8 +57,8 @@ public final class EngineFleet implements Fleet {
     private long appended;
     private boolean isLying;
 
-    public EngineFleet(Lie lie) throws IOException {
-        this.lie = lie;
+    public EngineFleet(Defect defect) throws IOException {
+        this.defect = defect;
         for (int node = 0; node < NODES; node++) {
             nodes.add(null);
         }
@@ -105,12 +105,12 @@ public final class EngineFleet implements Fleet {
             watched.clear();
             if (isDown()) {
                 return DOWN;
-            } else if (isLying && lie == Lie.IGNORES_WATCH) {
+            } else if (isLying && defect == Defect.IGNORES_WATCH) {
                 keys.forEach(key -> run(Request.ofBytes(new byte[][] {APPEND, key.name(), APPEND})));
             } else if (isChanged) {
-                return Replies.NO_LISTING;
+                return Replies.NULL_ARRAY;
             }
-            return new Reply.Listing(
+            return new Reply.Array(
                     transaction.stream().map(EngineFleet.this::run).toList());
         }
     }
@@ -123,7 +123,7 @@ public final class EngineFleet implements Fleet {
         Workspace workspace = new Workspace(items::get, 0);
         Reply reply = engine.run(request, workspace, Client.in(0));
         appended += request.is(0, "APPEND") ? 1 : 0;
-        if (isLying && lie == Lie.REPEATS && request.is(0, "APPEND") && appended % REPEATED_EVERY == 0) {
+        if (isLying && defect == Defect.REPEATS && request.is(0, "APPEND") && appended % REPEATED_EVERY == 0) {
             engine.run(request, workspace, Client.in(0));
         }
         workspace.changes().forEach((key, item) -> {
@@ -156,7 +156,7 @@ public final class EngineFleet implements Fleet {
             running = nodes.set(node, null);
             if (running != null && !isLying) {
                 isLying = true;
-                if (lie == Lie.FORGETS) {
+                if (defect == Defect.FORGETS) {
                     items.putAll(older);
                 }
             }
@@ -172,7 +172,7 @@ public final class EngineFleet implements Fleet {
     }
 
     @Override
-    public String lastWords(int node) {
+    public String logTail(int node) {
         return "no words";
     }
 

@@ -13,11 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Three fake in-memory nodes that share one map. They serve while at least two nodes run. They are linearizable
-/// unless a [Lie] is chosen.
+/// unless a [Defect] is chosen.
 public final class FakeFleet implements Fleet {
 
     /// A deliberate bug that takes effect when a node is killed.
-    public enum Lie {
+    public enum Defect {
         NONE,
         /// Every tenth key reverts to its previous value.
         FORGETS,
@@ -33,15 +33,15 @@ public final class FakeFleet implements Fleet {
     private static final int MAJORITY = 2;
     private static final String MISSING = "$-1\r\n";
 
-    private final Lie lie;
+    private final Defect defect;
     private final List<Integer> ports = Ports.free(NODES);
     private final List<@Nullable FakeNode> nodes = new ArrayList<>();
     private final Map<String, String> values = new ConcurrentHashMap<>();
     private final Map<String, String> older = new ConcurrentHashMap<>();
     private volatile boolean refusesWrites;
 
-    public FakeFleet(Lie lie) throws IOException {
-        this.lie = lie;
+    public FakeFleet(Defect defect) throws IOException {
+        this.defect = defect;
         for (int node = 0; node < NODES; node++) {
             nodes.add(null);
         }
@@ -83,7 +83,7 @@ public final class FakeFleet implements Fleet {
     }
 
     private void applyLie() {
-        switch (lie) {
+        switch (defect) {
             case NONE -> {}
             case FORGETS ->
                 values.replaceAll((key, value) -> key.endsWith("0") ? older.getOrDefault(key, value) : value);
@@ -118,7 +118,7 @@ public final class FakeFleet implements Fleet {
     }
 
     @Override
-    public String lastWords(int node) {
+    public String logTail(int node) {
         return "no words";
     }
 

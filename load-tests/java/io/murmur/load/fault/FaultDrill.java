@@ -62,7 +62,7 @@ final class FaultDrill {
             scene.fleet().start(node);
         }
         if (awaitServed().isEmpty()) {
-            throw new IOException("not all nodes serve: " + scene.fleet().lastWords(scene.victim()));
+            throw new IOException("not all nodes serve: " + scene.fleet().logTail(scene.victim()));
         }
     }
 
@@ -149,12 +149,12 @@ final class FaultDrill {
             increments.start();
             members.start();
             Pause.millis(plan.steadyMillis());
-            fault.course().begin(scene);
+            fault.steps().begin(scene);
             long fromNanos = System.nanoTime();
-            fault.course().last(scene, plan.faultMillis());
+            fault.steps().last(scene, plan.faultMillis());
             List<List<Written>> before = all.stream().map(bothSides::of).toList();
             long healNanos = System.nanoTime();
-            fault.course().end(scene);
+            fault.steps().end(scene);
             Future<OptionalLong> served = threads.submit(this::awaitServed);
             Arrivals.Moments moments = new Arrivals(scene.fleet(), before, plan.readyMillis()).await(fault);
             OptionalLong servedNanos = served.get();
@@ -196,14 +196,14 @@ final class FaultDrill {
     }
 
     /// A condition that is polled until it holds.
-    private interface Question {
+    private interface Condition {
         boolean holds() throws IOException;
     }
 
-    private static OptionalLong await(long limitMillis, Question question) throws IOException {
+    private static OptionalLong await(long limitMillis, Condition condition) throws IOException {
         long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMillis);
         while (System.nanoTime() < limitNanos) {
-            if (question.holds()) {
+            if (condition.holds()) {
                 return OptionalLong.of(System.nanoTime());
             }
             Pause.millis(POLL_MILLIS);

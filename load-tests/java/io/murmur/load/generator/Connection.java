@@ -1,6 +1,6 @@
 package io.murmur.load.generator;
 
-import io.murmur.load.codec.BrokenDialogueException;
+import io.murmur.load.codec.BrokenConnectionException;
 import io.murmur.load.codec.Codec;
 import io.murmur.load.codec.Operation;
 import io.murmur.load.codec.Reply;
@@ -36,7 +36,7 @@ final class Connection implements AutoCloseable {
     /// The index of the codec with the oldest request in flight. If no request is in flight, the index of the next
     /// codec to use.
     private int first;
-    private int underWay;
+    private int inFlight;
     private String refusal = "";
 
     private Connection(SocketChannel socket, List<Codec> codecs, int bufferBytes, Selector selector)
@@ -62,10 +62,10 @@ final class Connection implements AutoCloseable {
 
     /// Writes a request, which is sent with the next [#flush]. A codec must be free.
     void send(Operation operation, long key, long due) {
-        int place = placeAfter(underWay);
+        int place = placeAfter(inFlight);
         dueNanos[place] = due;
         codecs.get(place).encode(operation, key, out);
-        underWay++;
+        inFlight++;
     }
 
     private int placeAfter(int requests) {
@@ -81,12 +81,12 @@ final class Connection implements AutoCloseable {
     /// Reads the available data. A server may also send data on an idle connection.
     void advance(Answers answers) throws IOException {
         if (channel.read(in) < 0) {
-            throw new BrokenDialogueException(
+            throw new BrokenConnectionException(
                     ((SocketChannel) interest.channel()).getRemoteAddress() + " closed a connection");
         }
         in.flip();
         Reply reply = codecs.get(first).decode(in, out);
-        while (reply != Reply.PENDING && underWay > 0) {
+        while (reply != Reply.PENDING && inFlight > 0) {
             finish(reply, answers);
             reply = codecs.get(first).decode(in, out);
         }
@@ -97,7 +97,7 @@ final class Connection implements AutoCloseable {
     private void finish(Reply reply, Answers answers) {
         int place = first;
         first = placeAfter(1);
-        underWay--;
+        inFlight--;
         if (reply == Reply.REFUSED) {
             refusal = codecs.get(place).refusal();
         }

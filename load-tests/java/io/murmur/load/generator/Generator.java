@@ -46,7 +46,7 @@ public final class Generator {
     ///
     /// @param watch called when recording starts and when it ends
     /// @throws IOException if a server cannot be reached or a connection breaks
-    public Outcome run(Round round, Watch watch) throws IOException, InterruptedException {
+    public Outcome run(Round round, RoundListener watch) throws IOException, InterruptedException {
         List<Loop> loops = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(round.threads())) {
             connect(round, loops);
@@ -63,7 +63,7 @@ public final class Generator {
         for (int index = 0; index < round.threads(); index++) {
             SplittableRandom random = new SplittableRandom(seed + index);
             long keys = round.space().keys();
-            Keys chosen = round.aim() == Round.Aim.FILL
+            Keys chosen = round.purpose() == Round.Purpose.FILL
                     ? new Keys.Each(upcoming, keys)
                     : new Keys.Uniform(random.split(), keys);
             loops.add(new Loop(chosen, round.readPercent(), random));
@@ -78,7 +78,7 @@ public final class Generator {
         }
     }
 
-    private static Outcome run(Round round, List<Loop> loops, ExecutorService threads, Watch watch)
+    private static Outcome run(Round round, List<Loop> loops, ExecutorService threads, RoundListener watch)
             throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         long fromNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(round.leadMillis());
@@ -105,7 +105,7 @@ public final class Generator {
             return new Pace.Closed();
         }
         Pace.Open open = new Pace.Open(startNanos, round.perSecond() / round.threads());
-        return round.aim() == Round.Aim.FLOOD ? new Pace.Flood(open) : open;
+        return round.purpose() == Round.Purpose.FLOOD ? new Pace.Flood(open) : open;
     }
 
     /// Waits until `nanos`, or until all threads have ended.

@@ -42,11 +42,11 @@ final class GeneratorTest {
     @Test
     void writesEachKeyOnceAndReadsAll() throws Exception {
         try (FakeNode node = new FakeNode(0, this::answer)) {
-            Tally filled = run(node, 0, 0, 60_000, Round.Aim.FILL).tally();
+            Tally filled = run(node, 0, 0, 60_000, Round.Purpose.FILL).tally();
             assertEquals(500, filled.done());
             assertEquals(500, stored.size());
             assertEquals(500, commands.get());
-            Generator.Outcome read = run(node, 100, 0, 200, Round.Aim.MEASURE);
+            Generator.Outcome read = run(node, 100, 0, 200, Round.Purpose.MEASURE);
             assertTrue(read.tally().done() > 0);
             assertEquals(0, read.tally().missing());
             assertEquals(0, read.tally().refused());
@@ -57,10 +57,10 @@ final class GeneratorTest {
     @Test
     void countsMissingValuesAndRefusals() throws Exception {
         try (FakeNode node = new FakeNode(0, this::answer)) {
-            assertTrue(run(node, 100, 0, 200, Round.Aim.MEASURE).tally().missing() > 0);
+            assertTrue(run(node, 100, 0, 200, Round.Purpose.MEASURE).tally().missing() > 0);
         }
         try (FakeNode node = new FakeNode(0, _ -> "-OVERLOADED\r\n")) {
-            Tally tally = run(node, 0, 0, 200, Round.Aim.MEASURE).tally();
+            Tally tally = run(node, 0, 0, 200, Round.Purpose.MEASURE).tally();
             assertTrue(tally.refused() > 0);
             assertEquals(0, tally.done());
         }
@@ -82,7 +82,7 @@ final class GeneratorTest {
             }
             return answer(command);
         })) {
-            Tally open = run(node, 0, 500, 1_000, Round.Aim.MEASURE).tally();
+            Tally open = run(node, 0, 500, 1_000, Round.Purpose.MEASURE).tally();
             assertTrue(open.done() >= 490 && open.done() <= 501, () -> "done " + open.done());
             // Of 500 requests, 200 became due in the pause. Half of them waited for more than half of the
             // pause.
@@ -146,7 +146,7 @@ final class GeneratorTest {
     void brokenConnectionFailsRound() throws Exception {
         AtomicLong answers = new AtomicLong();
         try (FakeNode node = new FakeNode(0, command -> answers.incrementAndGet() > 50 ? "?\r\n" : answer(command))) {
-            assertThrows(IOException.class, () -> run(node, 0, 0, 10_000, Round.Aim.MEASURE));
+            assertThrows(IOException.class, () -> run(node, 0, 0, 10_000, Round.Purpose.MEASURE));
         }
     }
 
@@ -160,7 +160,7 @@ final class GeneratorTest {
         return value == null ? "$-1\r\n" : "$" + value.length() + "\r\n" + value + "\r\n";
     }
 
-    private static Generator.Outcome run(FakeNode node, int readPercent, double perSecond, long millis, Round.Aim aim)
+    private static Generator.Outcome run(FakeNode node, int readPercent, double perSecond, long millis, Round.Purpose aim)
             throws IOException, InterruptedException {
         return run(new Round(
                 List.of(node.address()),
@@ -196,11 +196,11 @@ final class GeneratorTest {
                         0,
                         0,
                         60_000,
-                        Round.Aim.FILL))
+                        Round.Purpose.FILL))
                 .tally();
     }
 
     private static Generator.Outcome run(Round round) throws IOException, InterruptedException {
-        return new Generator().run(round, Watch.NONE);
+        return new Generator().run(round, RoundListener.NONE);
     }
 }

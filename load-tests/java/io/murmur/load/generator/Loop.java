@@ -1,6 +1,6 @@
 package io.murmur.load.generator;
 
-import io.murmur.load.codec.BrokenDialogueException;
+import io.murmur.load.codec.BrokenConnectionException;
 import io.murmur.load.codec.Codec;
 import io.murmur.load.codec.Operation;
 import io.murmur.load.codec.Reply;
@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 /// requests have a reply or time out.
 final class Loop implements Callable<Tally>, AutoCloseable {
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long WAIT_MILLIS_MAX = 100;
     private static final long NAP_NANOS = 50_000;
 
@@ -122,7 +122,7 @@ final class Loop implements Callable<Tally>, AutoCloseable {
         try {
             connection.advance(answers);
         } catch (IOException e) {
-            throw new BrokenDialogueException("a connection broke: " + e.getMessage());
+            throw new BrokenConnectionException("a connection broke: " + e.getMessage());
         }
     }
 
@@ -140,9 +140,9 @@ final class Loop implements Callable<Tally>, AutoCloseable {
     }
 
     private void drain() throws IOException {
-        long limitNanos = System.nanoTime() + PATIENCE_NANOS;
-        while ((underWay > 0 || pace.owes(untilNanos)) && System.nanoTime() < limitNanos) {
-            while (!free.isEmpty() && pace.owes(untilNanos)) {
+        long limitNanos = System.nanoTime() + TIMEOUT_NANOS;
+        while ((underWay > 0 || pace.hasOverdue(untilNanos)) && System.nanoTime() < limitNanos) {
+            while (!free.isEmpty() && pace.hasOverdue(untilNanos)) {
                 Connection connection = free.remove();
                 send(connection, untilNanos);
                 connection.flush();
@@ -157,7 +157,7 @@ final class Loop implements Callable<Tally>, AutoCloseable {
         for (int index = 0; index < underWay; index++) {
             tally.record(Reply.PENDING, 0);
         }
-        for (; pace.owes(untilNanos); pace.take(untilNanos)) {
+        for (; pace.hasOverdue(untilNanos); pace.take(untilNanos)) {
             tally.record(Reply.PENDING, 0);
         }
     }

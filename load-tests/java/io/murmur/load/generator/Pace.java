@@ -11,7 +11,7 @@ sealed interface Pace {
     long take(long nowNanos);
 
     /// Returns whether a request was due before `untilNanos` and has not been sent.
-    boolean owes(long untilNanos);
+    boolean hasOverdue(long untilNanos);
 
     /// Returns the time that decides whether a request belongs to the recorded part of a round.
     long countedNanos(long dueNanos, long doneNanos);
@@ -30,7 +30,7 @@ sealed interface Pace {
         }
 
         @Override
-        public boolean owes(long untilNanos) {
+        public boolean hasOverdue(long untilNanos) {
             return false;
         }
 
@@ -65,7 +65,7 @@ sealed interface Pace {
         }
 
         @Override
-        public boolean owes(long untilNanos) {
+        public boolean hasOverdue(long untilNanos) {
             return dueNanos(untilNanos) < untilNanos;
         }
 
@@ -91,7 +91,7 @@ sealed interface Pace {
         }
 
         @Override
-        public boolean owes(long untilNanos) {
+        public boolean hasOverdue(long untilNanos) {
             return false;
         }
 

@@ -16,7 +16,7 @@ final class PaceTest {
     /// Requests with a late reply must count, so that their latency is reported.
     @Test
     void openLoopCountsAllRequestsDueBeforeEnd() {
-        assertTrue(open.owes(END));
+        assertTrue(open.hasOverdue(END));
         assertEquals(BEGIN, open.countedNanos(open.take(END), END + 5));
     }
 
@@ -24,7 +24,7 @@ final class PaceTest {
     @Test
     void floodCountsRequestsByTimeOfAnswer() {
         Pace flood = new Pace.Flood(open);
-        assertFalse(flood.owes(END));
+        assertFalse(flood.hasOverdue(END));
         assertEquals(BEGIN, flood.take(END));
         assertEquals(BEGIN + 100_000_000, flood.dueNanos(END));
         assertEquals(END + 5, flood.countedNanos(BEGIN, END + 5));

@@ -27,14 +27,14 @@ public record Round(
         double perSecond,
         long leadMillis,
         long millis,
-        Aim aim) {
+        Purpose purpose) {
 
     private static final int BUFFER_BYTES_MIN = 32 * 1024;
     /// The maximum number of bytes that a protocol adds to a key and a value.
     private static final int FRAME_BYTES_MAX = 256;
 
     /// The purpose of a round.
-    public enum Aim {
+    public enum Purpose {
         /// Writes each key once, and then ends.
         FILL,
         /// Uses uniformly distributed random keys. All requests that are due in the recorded time count, even
@@ -49,7 +49,7 @@ public record Round(
         if (addresses.isEmpty() || threads < 1 || connections < threads || millis < 1 || perSecond < 0) {
             throw new IllegalArgumentException("a round needs an address, and a connection for each thread");
         }
-        if (depth < 1 || (aim == Aim.FLOOD && perSecond == 0)) {
+        if (depth < 1 || (purpose == Purpose.FLOOD && perSecond == 0)) {
             throw new IllegalArgumentException("the depth must be at least 1, and a flood needs a rate");
         }
     }

@@ -35,8 +35,8 @@ public final class Tally {
     }
 
     /// Records a server's error message, unless an earlier one is recorded.
-    void refusal(String sentence) {
-        refusal = refusal.isEmpty() ? sentence : refusal;
+    void refusal(String message) {
+        refusal = refusal.isEmpty() ? message : refusal;
     }
 
     /// Adds the results of another tally.

@@ -57,13 +57,13 @@ public final class Checker {
         long barrierNanos = writes.barrierNanos(read.beginNanos());
         if (read.value() == Event.NOTHING) {
             if (barrierNanos != BEFORE_ALL && !writes.mayBeDeleted(read, barrierNanos)) {
-                violations.add(new Violation(Violation.Promise.LOST, read));
+                violations.add(new Violation(Violation.Kind.LOST, read));
             }
             return;
         }
         Event write = writes.of(read.value());
         if (write == null || write.beginNanos() >= read.endNanos()) {
-            violations.add(new Violation(Violation.Promise.INVENTED, read));
+            violations.add(new Violation(Violation.Kind.INVENTED, read));
         } else if (write.endNanos() < barrierNanos && write.isAcknowledged()) {
             violations.add(new Violation(writes.reason(write, read), read));
         } else if (write.endNanos() < barrierNanos) {
@@ -141,12 +141,12 @@ public final class Checker {
         }
 
         /// Returns the kind of violation: whether `write` had been deleted or overwritten before `read`.
-        private Violation.Promise reason(Event write, Event read) {
+        private Violation.Kind reason(Event write, Event read) {
             boolean deleted = deletes.stream()
                     .anyMatch(delete -> delete.isAcknowledged()
                             && delete.beginNanos() > write.endNanos()
                             && delete.endNanos() < read.beginNanos());
-            return deleted ? Violation.Promise.DELETED_CAME_BACK : Violation.Promise.SUPERSEDED_CAME_BACK;
+            return deleted ? Violation.Kind.DELETED_CAME_BACK : Violation.Kind.SUPERSEDED_CAME_BACK;
         }
     }
 }

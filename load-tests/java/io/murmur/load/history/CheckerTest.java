@@ -2,7 +2,7 @@ package io.murmur.load.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.load.history.Violation.Promise;
+import io.murmur.load.history.Violation.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +34,7 @@ final class CheckerTest {
     void rejectsLostAcknowledgedWrite() {
         set(1, 10, 20);
         read(0, 30, 40);
-        expect(Promise.LOST);
+        expect(Kind.LOST);
     }
 
     @Test
@@ -42,7 +42,7 @@ final class CheckerTest {
         delete(1, 5);
         set(1, 10, 20);
         read(0, 30, 40);
-        expect(Promise.LOST);
+        expect(Kind.LOST);
     }
 
     @Test
@@ -50,7 +50,7 @@ final class CheckerTest {
         set(1, 10, 20);
         delete(30, 40);
         read(1, 50, 60);
-        expect(Promise.DELETED_CAME_BACK);
+        expect(Kind.DELETED_CAME_BACK);
     }
 
     @Test
@@ -58,7 +58,7 @@ final class CheckerTest {
         set(1, 10, 20);
         set(2, 30, 40);
         read(1, 50, 60);
-        expect(Promise.SUPERSEDED_CAME_BACK);
+        expect(Kind.SUPERSEDED_CAME_BACK);
     }
 
     @Test
@@ -68,7 +68,7 @@ final class CheckerTest {
         read(2, 50, 60);
         read(1, 70, 80);
         read(2, 90, 99);
-        expect(Promise.SUPERSEDED_CAME_BACK);
+        expect(Kind.SUPERSEDED_CAME_BACK);
     }
 
     @Test
@@ -76,7 +76,7 @@ final class CheckerTest {
         set(1, 10, 20);
         read(7, 30, 40);
         read(Event.FOREIGN, 30, 40);
-        expect(Promise.INVENTED, Promise.INVENTED);
+        expect(Kind.INVENTED, Kind.INVENTED);
     }
 
     @Test
@@ -84,21 +84,21 @@ final class CheckerTest {
         set(1, 10, 20);
         history.add(new Event(Event.Kind.SET, 1, 2, 10, 20, Event.Outcome.ACKNOWLEDGED, 0));
         read(2, 30, 40);
-        expect(Promise.INVENTED);
+        expect(Kind.INVENTED);
     }
 
     @Test
     void rejectsValueReadBeforeItsWrite() {
         read(1, 1, 5);
         set(1, 10, 20);
-        expect(Promise.INVENTED);
+        expect(Kind.INVENTED);
     }
 
     @Test
     void rejectsValueOfRefusedWrite() {
         history.add(new Event(Event.Kind.SET, 0, 1, 10, 20, Event.Outcome.REFUSED, 0));
         read(1, 30, 40);
-        expect(Promise.INVENTED);
+        expect(Kind.INVENTED);
     }
 
     @Test
@@ -127,7 +127,7 @@ final class CheckerTest {
         read(3, 50, 60);
         expect();
         read(1, 50, 60);
-        expect(Promise.SUPERSEDED_CAME_BACK);
+        expect(Kind.SUPERSEDED_CAME_BACK);
     }
 
     @Test
@@ -152,7 +152,7 @@ final class CheckerTest {
         set(1, 10, 20);
         read(0, 25, 28);
         unknown(Event.Kind.DELETE, 0, 30, 40);
-        expect(Promise.LOST);
+        expect(Kind.LOST);
     }
 
     @Test
@@ -161,7 +161,7 @@ final class CheckerTest {
         unknown(Event.Kind.SET, 2, 30, 40);
         set(3, 50, 60);
         read(1, 70, 80);
-        expect(Promise.SUPERSEDED_CAME_BACK);
+        expect(Kind.SUPERSEDED_CAME_BACK);
     }
 
     @Test
@@ -189,7 +189,7 @@ final class CheckerTest {
         set(3, 50, 60);
         delete(90, 95);
         read(0, 70, 80);
-        expect(Promise.LOST);
+        expect(Kind.LOST);
     }
 
     @Test
@@ -199,7 +199,7 @@ final class CheckerTest {
             read(index, index * 10 + 6, index * 10 + 7);
         }
         read(998, 20_000, 20_001);
-        expect(Promise.SUPERSEDED_CAME_BACK);
+        expect(Kind.SUPERSEDED_CAME_BACK);
         assertEquals(1_001, Checker.check(history).reads());
     }
 
@@ -219,9 +219,9 @@ final class CheckerTest {
         history.add(new Event(Event.Kind.READ, 0, value, begin, end, Event.Outcome.ACKNOWLEDGED, 0));
     }
 
-    private void expect(Promise... broken) {
-        List<Promise> found = Checker.check(history).violations().stream()
-                .map(Violation::promise)
+    private void expect(Kind... broken) {
+        List<Kind> found = Checker.check(history).violations().stream()
+                .map(Violation::kind)
                 .toList();
         assertEquals(Arrays.asList(broken), found);
     }

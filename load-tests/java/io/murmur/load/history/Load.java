@@ -18,7 +18,7 @@ public record Load(String prefix, int keys, int valueBytes, int workersPerNode, 
     }
 
     /// Creates a client of one node.
-    public Dialogue dialogue(Fleet fleet, int node) {
-        return new Dialogue(fleet.caller(node, timeoutMillis), node, new Values(prefix, valueBytes));
+    public HistoryClient dialogue(Fleet fleet, int node) {
+        return new HistoryClient(fleet.caller(node, timeoutMillis), node, new Values(prefix, valueBytes));
     }
 }

@@ -16,13 +16,13 @@ public final class Readback {
 
     private final Fleet fleet;
     private final Load load;
-    private final long patienceMillis;
+    private final long timeoutMillis;
 
-    /// @param patienceMillis the total timeout for all reads through one node
-    public Readback(Fleet fleet, Load load, long patienceMillis) {
+    /// @param timeoutMillis the total timeout for all reads through one node
+    public Readback(Fleet fleet, Load load, long timeoutMillis) {
         this.fleet = fleet;
         this.load = load;
-        this.patienceMillis = patienceMillis;
+        this.timeoutMillis = timeoutMillis;
     }
 
     /// Reads every key through each of the nodes.
@@ -40,8 +40,8 @@ public final class Readback {
     }
 
     private void readThrough(int node, List<Event> pass) {
-        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
-        try (Dialogue dialogue = load.dialogue(fleet, node)) {
+        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        try (HistoryClient dialogue = load.dialogue(fleet, node)) {
             for (int key = 0; key <= load.keys(); key++) {
                 Event read = dialogue.perform(Event.Kind.READ, key, Event.NOTHING);
                 while (!read.isAcknowledged() && System.nanoTime() < limitNanos) {

@@ -3,9 +3,9 @@ package io.murmur.load.history;
 import java.util.Locale;
 
 /// A violated guarantee, and the read that shows the violation.
-public record Violation(Promise promise, Event read) {
+public record Violation(Kind kind, Event read) {
 
-    public enum Promise {
+    public enum Kind {
         /// A read found no value, although a write was acknowledged and the key was not deleted afterwards.
         LOST,
         /// A read found a value that an acknowledged delete had removed.
@@ -18,7 +18,7 @@ public record Violation(Promise promise, Event read) {
 
     @Override
     public String toString() {
-        String what = promise.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String what = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return what + ": key " + read.key() + " shows "
                 + (read.value() == Event.NOTHING ? "nothing" : "value " + read.value()) + " through node "
                 + read.node();

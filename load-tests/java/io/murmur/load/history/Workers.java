@@ -60,7 +60,7 @@ public final class Workers implements AutoCloseable {
 
     private void work(int node, SplittableRandom random, List<Event> history) {
         int eventsMax = EVENTS_MAX / (fleet.size() * load.workersPerNode());
-        try (Dialogue dialogue = load.dialogue(fleet, node)) {
+        try (HistoryClient dialogue = load.dialogue(fleet, node)) {
             while (running && history.size() < eventsMax) {
                 Event event = perform(dialogue, random);
                 boolean refused = event.outcome() == Event.Outcome.REFUSED;
@@ -73,7 +73,7 @@ public final class Workers implements AutoCloseable {
         }
     }
 
-    private Event perform(Dialogue dialogue, SplittableRandom random) {
+    private Event perform(HistoryClient dialogue, SplittableRandom random) {
         int key = random.nextInt(100) < HOT_PERCENT ? 0 : 1 + random.nextInt(load.keys());
         int draw = random.nextInt(100);
         if (draw < READ_PERCENT) {

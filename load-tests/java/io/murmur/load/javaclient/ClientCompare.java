@@ -105,7 +105,7 @@ public final class ClientCompare implements Callable<Integer> {
         } catch (IOException failed) {
             findings.fault(String.valueOf(failed.getMessage()));
         }
-        options.tell(findings.report());
+        options.writeReport(findings.report());
         return findings.allKept() ? 0 : 1;
     }
 

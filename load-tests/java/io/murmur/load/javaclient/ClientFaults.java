@@ -3,7 +3,7 @@ package io.murmur.load.javaclient;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.raft.Hit;
+import io.murmur.load.raft.NodeFault;
 import io.murmur.load.scene.Enclosure;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
@@ -97,7 +97,7 @@ public final class ClientFaults implements Callable<Integer> {
         } catch (IOException failed) {
             findings.fault(stage + ": " + failed.getMessage());
         }
-        options.tell(findings.report());
+        options.writeReport(findings.report());
         return findings.allKept() ? 0 : 1;
     }
 
@@ -135,15 +135,15 @@ public final class ClientFaults implements Callable<Integer> {
 
     /// Injects the faults. Only one node is affected at a time, so a majority is always reachable.
     private void applyFaults(Cluster cluster, long millis) throws IOException {
-        during("leader killed", () -> cluster.hit(Hit.KILLED, cluster.leader(), millis));
-        during("leader paused", () -> cluster.hit(Hit.PAUSED, cluster.leader(), millis));
-        during("follower killed", () -> cluster.hit(Hit.KILLED, cluster.follower(), millis));
-        during("follower paused", () -> cluster.hit(Hit.PAUSED, cluster.follower(), millis));
+        during("leader killed", () -> cluster.hit(NodeFault.KILLED, cluster.leader(), millis));
+        during("leader paused", () -> cluster.hit(NodeFault.PAUSED, cluster.leader(), millis));
+        during("follower killed", () -> cluster.hit(NodeFault.KILLED, cluster.follower(), millis));
+        during("follower paused", () -> cluster.hit(NodeFault.PAUSED, cluster.follower(), millis));
         if (cluster.canPartition()) {
-            during("leader cut off from the nodes", () -> cluster.hit(Hit.CUT_OFF, cluster.leader(), millis));
+            during("leader cut off from the nodes", () -> cluster.hit(NodeFault.CUT_OFF, cluster.leader(), millis));
             during("leader cut off from nodes and clients", () -> cluster.isolate(cluster.leader(), millis));
-            during("leader deaf", () -> cluster.hit(Hit.DEAF, cluster.leader(), millis));
-            during("follower mute", () -> cluster.hit(Hit.MUTE, cluster.follower(), millis));
+            during("leader deaf", () -> cluster.hit(NodeFault.DEAF, cluster.leader(), millis));
+            during("follower mute", () -> cluster.hit(NodeFault.MUTE, cluster.follower(), millis));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.murmur.load.javaclient;
 
-import io.murmur.load.drill.Questions;
-import io.murmur.load.raft.Hit;
-import io.murmur.load.raft.HittableNodes;
+import io.murmur.load.drill.AdminClient;
+import io.murmur.load.raft.NodeFault;
+import io.murmur.load.raft.FaultInjector;
 import io.murmur.load.raft.Leader;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.scene.Network;
@@ -31,8 +31,8 @@ final class Cluster implements AutoCloseable {
 
     private final @Nullable Network network;
     private final MurmurFleet fleet;
-    private final Questions questions;
-    private final HittableNodes nodes;
+    private final AdminClient questions;
+    private final FaultInjector nodes;
     private final List<Integer> members = new ArrayList<>();
 
     /// Prepares the nodes without starting them.
@@ -49,8 +49,8 @@ final class Cluster implements AutoCloseable {
                 data.resolve("murmur"),
                 environment,
                 Namespace.SETTINGS + "murmur.cluster { join-token = clients, partitions = 16 }\n");
-        questions = new Questions(fleet, program, List.of(), List.of(), LIMIT_MILLIS);
-        nodes = new HittableNodes(fleet, fleet::pid, network);
+        questions = new AdminClient(fleet, program, List.of(), List.of(), LIMIT_MILLIS);
+        nodes = new FaultInjector(fleet, fleet::pid, network);
     }
 
     void start() throws IOException {
@@ -89,7 +89,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /// Applies a fault for some time, and returns when all members serve again.
-    void hit(Hit hit, int node, long millis) throws IOException {
+    void hit(NodeFault hit, int node, long millis) throws IOException {
         nodes.begin(hit, Set.of(node));
         Pause.millis(millis);
         nodes.end(hit, Set.of(node));
@@ -99,7 +99,7 @@ final class Cluster implements AutoCloseable {
     /// Cuts a node off from the clients as well as from the other nodes.
     void isolate(int node, long millis) throws IOException {
         Objects.requireNonNull(network).silenceClients(node);
-        hit(Hit.CUT_OFF, node, millis);
+        hit(NodeFault.CUT_OFF, node, millis);
     }
 
     void addSpare() throws IOException {

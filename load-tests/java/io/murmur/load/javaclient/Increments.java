@@ -60,10 +60,10 @@ final class Increments {
         }
     }
 
-    private Ledger.Told send(int increment) {
+    private Ledger.Outcome send(int increment) {
         try {
             driver.increment(key(Ledger.counterOf(increment)), Ledger.amountOf(increment));
-            return Ledger.Told.ACKNOWLEDGED;
+            return Ledger.Outcome.ACKNOWLEDGED;
         } catch (MurmurException | RedisException failure) {
             String message = String.valueOf(failure.getMessage());
             String during = stage.get();
@@ -71,8 +71,8 @@ final class Increments {
             examples.putIfAbsent(during, message);
             boolean isRefused = failure instanceof NotExecutedException
                     || (failure instanceof RedisCommandExecutionException
-                            && new RespClient.RefusedException(message).isFinal());
-            return isRefused ? Ledger.Told.NOT_EXECUTED : Ledger.Told.UNKNOWN;
+                            && new RespClient.RefusedException(message).isNotExecuted());
+            return isRefused ? Ledger.Outcome.NOT_EXECUTED : Ledger.Outcome.UNKNOWN;
         }
     }
 

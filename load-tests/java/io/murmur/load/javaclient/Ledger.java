@@ -19,7 +19,7 @@ final class Ledger {
     private static final int COUNTERS_AT_ONCE = 8;
 
     /// The outcome that the client reported for an increment.
-    enum Told {
+    enum Outcome {
         ACKNOWLEDGED,
         NOT_EXECUTED,
         UNKNOWN
@@ -41,15 +41,15 @@ final class Ledger {
         }
     }
 
-    private final List<Told> told = new ArrayList<>();
+    private final List<Outcome> told = new ArrayList<>();
 
     /// Returns the number of a new increment.
     synchronized int begin() {
-        told.add(Told.UNKNOWN);
+        told.add(Outcome.UNKNOWN);
         return told.size() - 1;
     }
 
-    synchronized void end(int increment, Told outcome) {
+    synchronized void end(int increment, Outcome outcome) {
         told.set(increment, outcome);
     }
 
@@ -77,15 +77,15 @@ final class Ledger {
         int phantom = 0;
         for (int increment = 0; increment < counters() * DIGITS; increment++) {
             long applied = values[counterOf(increment)] / amountOf(increment) % (1 << DIGIT_BITS);
-            Told outcome = increment < told.size() ? told.get(increment) : Told.NOT_EXECUTED;
+            Outcome outcome = increment < told.size() ? told.get(increment) : Outcome.NOT_EXECUTED;
             twice += applied > 1 ? 1 : 0;
-            lost += applied < 1 && outcome == Told.ACKNOWLEDGED ? 1 : 0;
-            phantom += applied > 0 && outcome == Told.NOT_EXECUTED ? 1 : 0;
+            lost += applied < 1 && outcome == Outcome.ACKNOWLEDGED ? 1 : 0;
+            phantom += applied > 0 && outcome == Outcome.NOT_EXECUTED ? 1 : 0;
         }
         return new Verdict(
-                Collections.frequency(told, Told.ACKNOWLEDGED),
-                Collections.frequency(told, Told.NOT_EXECUTED),
-                Collections.frequency(told, Told.UNKNOWN),
+                Collections.frequency(told, Outcome.ACKNOWLEDGED),
+                Collections.frequency(told, Outcome.NOT_EXECUTED),
+                Collections.frequency(told, Outcome.UNKNOWN),
                 twice,
                 lost,
                 phantom);

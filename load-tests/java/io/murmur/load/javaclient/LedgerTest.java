@@ -2,7 +2,7 @@ package io.murmur.load.javaclient;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.load.javaclient.Ledger.Told;
+import io.murmur.load.javaclient.Ledger.Outcome;
 import io.murmur.load.javaclient.Ledger.Verdict;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ final class LedgerTest {
     private final Ledger ledger = new Ledger();
     private final long[] values = new long[100];
 
-    private void increment(Told told, int timesApplied) {
+    private void increment(Outcome told, int timesApplied) {
         int increment = ledger.begin();
         values[Ledger.counterOf(increment)] += timesApplied * Ledger.amountOf(increment);
         ledger.end(increment, told);
@@ -26,9 +26,9 @@ final class LedgerTest {
     @Test
     void acceptsEitherOutcomeOfAnUnknownIncrement() {
         for (int i = 0; i < 100; i++) {
-            increment(Told.ACKNOWLEDGED, 1);
-            increment(Told.NOT_EXECUTED, 0);
-            increment(Told.UNKNOWN, i % 2);
+            increment(Outcome.ACKNOWLEDGED, 1);
+            increment(Outcome.NOT_EXECUTED, 0);
+            increment(Outcome.UNKNOWN, i % 2);
         }
         assertEquals(new Verdict(100, 100, 100, 0, 0, 0), verdict());
     }
@@ -36,15 +36,15 @@ final class LedgerTest {
     @Test
     void findsLossesAndDuplicatesThatCancelOutInTheSameCounter() {
         for (int i = 0; i < 320; i++) {
-            increment(Told.ACKNOWLEDGED, i / 8 % 2 * 2);
+            increment(Outcome.ACKNOWLEDGED, i / 8 % 2 * 2);
         }
         assertEquals(new Verdict(320, 0, 0, 160, 160, 0), verdict());
     }
 
     @Test
     void findsARefusedIncrementThatWasAppliedAndAnUnknownOneThatWasAppliedTwice() {
-        increment(Told.NOT_EXECUTED, 1);
-        increment(Told.UNKNOWN, 2);
+        increment(Outcome.NOT_EXECUTED, 1);
+        increment(Outcome.UNKNOWN, 2);
         assertEquals(new Verdict(0, 1, 1, 1, 0, 1), verdict());
     }
 }

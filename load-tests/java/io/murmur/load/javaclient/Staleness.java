@@ -2,7 +2,7 @@ package io.murmur.load.javaclient;
 
 import io.murmur.client.MurmurException;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.raft.Hit;
+import io.murmur.load.raft.NodeFault;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.Pause;
 import java.io.IOException;
@@ -54,8 +54,8 @@ final class Staleness {
     void measure() throws IOException {
         try (Driver caching = new Driver.Murmur(cluster.addresses(), CACHE_BYTES)) {
             stage("no fault", caching, null, cluster.leader());
-            for (Hit hit : List.of(Hit.PAUSED, Hit.CUT_OFF, Hit.KILLED)) {
-                if (hit != Hit.CUT_OFF || cluster.canPartition()) {
+            for (NodeFault hit : List.of(NodeFault.PAUSED, NodeFault.CUT_OFF, NodeFault.KILLED)) {
+                if (hit != NodeFault.CUT_OFF || cluster.canPartition()) {
                     String fault = hit.name().toLowerCase(Locale.ROOT).replace('_', ' ');
                     stage("leader " + fault, caching, hit, cluster.leader());
                     stage("follower " + fault, caching, hit, cluster.follower());
@@ -64,7 +64,7 @@ final class Staleness {
         }
     }
 
-    private void stage(String name, Driver caching, @Nullable Hit hit, int victim) throws IOException {
+    private void stage(String name, Driver caching, @Nullable NodeFault hit, int victim) throws IOException {
         Queue<Sample> samples = new ConcurrentLinkedQueue<>();
         AtomicBoolean isOver = new AtomicBoolean();
         InetSocketAddress healthy = cluster.addressBeside(victim);

@@ -197,19 +197,19 @@ final class Throughput {
 
     /// Returns the calls per second of one thread that keeps many in flight.
     private double asynchronous(Function<String, CompletionStage<?>> command) {
-        Semaphore room = new Semaphore(IN_FLIGHT);
+        Semaphore permits = new Semaphore(IN_FLIGHT);
         AtomicInteger answered = new AtomicInteger();
         int calls = 0;
         long startNanos = System.nanoTime();
         long endNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(plan.turnMillis());
         for (; System.nanoTime() < endNanos; calls++) {
-            room.acquireUninterruptibly();
+            permits.acquireUninterruptibly();
             var _ = command.apply(anyOf(keys)).whenComplete((_, failure) -> {
                 answered.addAndGet(failure == null ? 1 : 0);
-                room.release();
+                permits.release();
             });
         }
-        room.acquireUninterruptibly(IN_FLIGHT);
+        permits.acquireUninterruptibly(IN_FLIGHT);
         if (answered.get() < calls) {
             findings.fault(namespace + ": " + (calls - answered.get()) + " asynchronous calls have failed");
         }

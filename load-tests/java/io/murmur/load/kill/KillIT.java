@@ -46,7 +46,7 @@ final class KillIT {
         Path murmur = Path.of("bin/murmur").toAbsolutePath();
         try (MurmurFleet fleet =
                 new MurmurFleet(murmur, folder.resolve("murmur"), MurmurFleet.SHORT_LIVED, EARLY_COMPRESSION)) {
-            Findings findings = new Drill(fleet, SHORT, progress::add).run();
+            Findings findings = new KillDrill(fleet, SHORT, progress::add).run();
             reporter.publishEntry(String.join("\n", findings.lines()));
             assertTrue(
                     findings.allKept(), () -> String.join("\n", findings.lines()) + "\n" + String.join("\n", progress));

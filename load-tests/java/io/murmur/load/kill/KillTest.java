@@ -67,7 +67,7 @@ public final class KillTest implements Callable<Integer> {
     public Integer call() throws IOException {
         Folders.renew(data);
         try (MurmurFleet fleet = new MurmurFleet(murmur.toAbsolutePath(), data.resolve("murmur"), Map.of())) {
-            Findings findings = new Drill(fleet, plan(), System.err::println).run();
+            Findings findings = new KillDrill(fleet, plan(), System.err::println).run();
             findings.lines().forEach(System.out::println);
             return findings.allKept() ? 0 : 1;
         }

@@ -91,7 +91,7 @@ public final class LargeData implements Callable<Integer> {
         try (Targets targets = new Targets(List.of(murmur, peer(folder)))) {
             run(targets.all(), firstKeys, folder);
         }
-        options.tell(report.lines());
+        options.writeReport(report.lines());
         return report.passes() ? 0 : 1;
     }
 
@@ -189,7 +189,7 @@ public final class LargeData implements Callable<Integer> {
                 0,
                 LEAD_MILLIS,
                 Math.max(1, (long) (time * 1_000)),
-                Round.Aim.MEASURE);
+                Round.Purpose.MEASURE);
         Meter meter = new Meter(target.pids(), () -> ClusterEffort.UNKNOWN);
         // With the same seed, a round would find the keys of the previous one in the caches.
         Generator.Outcome outcome = new Generator(seeds.nextLong()).run(round, meter);

@@ -41,12 +41,12 @@ final class Loader {
                 send(client, CheckedValues.mset(space, key, Math.min(space.keys(), key + KEYS_PER_COMMAND)));
                 receive(client, COMMANDS_IN_FLIGHT - 1);
                 if (key > from && key % KEYS_PER_PROGRESS < KEYS_PER_COMMAND) {
-                    progress.accept(sentence(key - from, startNanos));
+                    progress.accept(message(key - from, startNanos));
                 }
             }
             receive(client, 0);
         }
-        return sentence(space.keys() - from, startNanos);
+        return message(space.keys() - from, startNanos);
     }
 
     private void send(RespClient client, byte[] command) throws IOException {
@@ -69,7 +69,7 @@ final class Loader {
         }
     }
 
-    private String sentence(long keys, long startNanos) {
+    private String message(long keys, long startNanos) {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         return String.format(
                 Locale.ROOT,

@@ -62,7 +62,7 @@ public record Gauges(Map<String, Double> values) {
 
     /// Works like [#sum(String)], but returns NaN if the metric is missing, as it may be in other versions of
     /// Murmur.
-    public double sumIfTold(String metric) {
+    public double sumIfPresent(String metric) {
         return values.keySet().stream().anyMatch(name -> name.equals(metric) || name.startsWith(metric + "{"))
                 ? sum(metric)
                 : Double.NaN;

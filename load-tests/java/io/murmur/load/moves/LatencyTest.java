@@ -20,7 +20,7 @@ final class LatencyTest {
             .toList();
 
     @Test
-    void countsOperationsThatWereUnderWay() {
+    void countsOperationsThatWereInFlight() {
         assertEquals(new Latency(200, 100, 198, 200), Latency.of(events, 0, MILLI));
         assertEquals(new Latency(100, 150, 199, 200), Latency.of(events, 101 * MILLI, 102 * MILLI));
     }
@@ -33,7 +33,7 @@ final class LatencyTest {
     }
 
     @Test
-    void detectsThatNobodyWasServed() {
+    void detectsThatNoClientWasServed() {
         assertFalse(Latency.of(List.of(), 0, MILLI).isWithin(2, Latency.of(events, 0, MILLI)));
     }
 }

@@ -2,7 +2,7 @@ package io.murmur.load.moves;
 
 import io.murmur.load.drill.Clients;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.scene.Network;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
@@ -47,7 +47,7 @@ final class MovesDrill {
     private static final List<Integer> FIRST = List.of(0, 1, 2);
 
     /// The node that receives the plan commands. It is the first to join, and never leaves.
-    private static final int ASKED = 3;
+    private static final int PLAN_NODE = 3;
 
     private static final int REPLACED = 4;
 
@@ -57,13 +57,13 @@ final class MovesDrill {
     private static final long ACTS_NANOS = 500_000_000;
 
     /// The interval for polling the plan. Each poll costs a node a few milliseconds.
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MIB = 1 << 20;
 
     private final MurmurFleet fleet;
-    private final Questions questions;
+    private final AdminClient questions;
     private final @Nullable Network network;
     private final MovesPlan plan;
     private final Consumer<String> progress;
@@ -75,13 +75,13 @@ final class MovesDrill {
     private final Map<String, Latency> last = new LinkedHashMap<>();
 
     /// The work of a stage.
-    private interface Course {
+    private interface Work {
         void run() throws IOException;
     }
 
     /// @param questions the access to the nodes, which must not be started yet
     /// @param network null if this machine cannot partition the network
-    MovesDrill(Questions questions, @Nullable Network network, MovesPlan plan, Consumer<String> progress) {
+    MovesDrill(AdminClient questions, @Nullable Network network, MovesPlan plan, Consumer<String> progress) {
         this.fleet = questions.nodes();
         this.questions = questions;
         this.network = network;
@@ -116,21 +116,21 @@ final class MovesDrill {
     private void grow() throws IOException {
         stage("3 and 4 start", false, () -> {
             start(List.of(3, 4));
-            questions.succeed(ASKED, "plan", "join");
+            questions.succeed(PLAN_NODE, "plan", "join");
         });
-        carryOut("3 to 5 nodes", true, () -> {});
+        executePlan("3 to 5 nodes", true, () -> {});
     }
 
     private void exchange() throws IOException {
         stage("5 starts", false, () -> {
             start(List.of(5));
-            questions.succeed(ASKED, "plan", "join");
-            questions.succeed(ASKED, "plan", "leave", MurmurFleet.name(0));
+            questions.succeed(PLAN_NODE, "plan", "join");
+            questions.succeed(PLAN_NODE, "plan", "leave", MurmurFleet.name(0));
         });
         if (network == null) {
-            carryOut("5 for 0", true, () -> {});
+            executePlan("5 for 0", true, () -> {});
         } else {
-            carryOut("5 for 0, network partition", false, () -> cutAndHeal(network));
+            executePlan("5 for 0, network partition", false, () -> cutAndHeal(network));
         }
     }
 
@@ -156,8 +156,8 @@ final class MovesDrill {
     }
 
     private void shrink() throws IOException {
-        questions.succeed(ASKED, "plan", "leave", MurmurFleet.name(1), MurmurFleet.name(2));
-        carryOut("5 to 3 nodes", true, () -> {});
+        questions.succeed(PLAN_NODE, "plan", "leave", MurmurFleet.name(1), MurmurFleet.name(2));
+        executePlan("5 to 3 nodes", true, () -> {});
     }
 
     private void replaceDisk() throws IOException {
@@ -168,16 +168,16 @@ final class MovesDrill {
             Files.move(data, data.resolveSibling("lost-disk"));
             Files.createDirectory(data);
             awaitPlan(name + " is down", now -> now.nodes().stream().anyMatch(node -> !node.reachable()));
-            questions.succeed(ASKED, "plan", "replace", name);
+            questions.succeed(PLAN_NODE, "plan", "replace", name);
         });
         members.remove(Integer.valueOf(REPLACED));
         PlanDocument.Draft draft = Objects.requireNonNull(show().draft());
         stage("4 starts", false, () -> {
-            questions.succeed(ASKED, "plan", "commit", "--no-watch");
-            questions.succeed(ASKED, "plan", "pause");
+            questions.succeed(PLAN_NODE, "plan", "commit", "--no-watch");
+            questions.succeed(PLAN_NODE, "plan", "pause");
             start(List.of(REPLACED));
         });
-        carryOut("4 is replaced", true, draft, "resume", () -> {});
+        executePlan("4 is replaced", true, draft, "resume", () -> {});
     }
 
     private void start(List<Integer> nodes) throws IOException {
@@ -193,19 +193,19 @@ final class MovesDrill {
 
     /// Commits the draft under load, and waits until the plan has finished. Then stops the nodes that have left,
     /// and compares all replicas.
-    private void carryOut(String name, boolean isJudged, Course meanwhile) throws IOException {
-        carryOut(name, isJudged, Objects.requireNonNull(show().draft()), "commit", meanwhile);
+    private void executePlan(String name, boolean isJudged, Work meanwhile) throws IOException {
+        executePlan(name, isJudged, Objects.requireNonNull(show().draft()), "commit", meanwhile);
     }
 
     /// @param action the subcommand of `murmur plan` that starts the plan
-    private void carryOut(String name, boolean isJudged, PlanDocument.Draft draft, String action, Course meanwhile)
+    private void executePlan(String name, boolean isJudged, PlanDocument.Draft draft, String action, Work meanwhile)
             throws IOException {
         if (isJudged) {
             // More nodes on the same cores already raise p99. This stage separates that effect from the cost of
             // moves.
             stage(name + ", nothing moves yet", false, () -> Pause.millis(plan.steadyMillis()));
         }
-        double seconds = stage(name, isJudged, () -> questions.succeed(ASKED, "plan", action, "--no-watch"), () -> {
+        double seconds = stage(name, isJudged, () -> questions.succeed(PLAN_NODE, "plan", action, "--no-watch"), () -> {
             meanwhile.run();
             awaitPlan(name + ": the plan ends", now -> now.running() == null);
         });
@@ -231,20 +231,20 @@ final class MovesDrill {
                 .toList();
         left.forEach(fleet::stop);
         members.removeAll(left);
-        findings.say(name + ": members " + members + "; " + questions.awaitAgreement(ASKED));
+        findings.say(name + ": members " + members + "; " + questions.awaitAgreement(PLAN_NODE));
     }
 
     /// Runs and measures one stage under load.
     ///
     /// @param isJudged whether the stage's p99 is limited. The first such stage is the baseline for the others
     /// @return the duration in seconds
-    private double stage(String name, boolean isJudged, Course course) throws IOException {
-        return stage(name, isJudged, () -> {}, course);
+    private double stage(String name, boolean isJudged, Work work) throws IOException {
+        return stage(name, isJudged, () -> {}, work);
     }
 
     /// @param command an operator's command. Only its last moment is measured, in which it acts, and not the start
     ///     of its JVM
-    private double stage(String name, boolean isJudged, Course command, Course course) throws IOException {
+    private double stage(String name, boolean isJudged, Work command, Work work) throws IOException {
         progress.accept(name);
         traffics.forEach(traffic -> traffic.start(clients()));
         Pause.millis(SETTLE_MILLIS);
@@ -253,7 +253,7 @@ final class MovesDrill {
         try {
             command.run();
             fromNanos = Math.max(fromNanos, System.nanoTime() - ACTS_NANOS);
-            course.run();
+            work.run();
         } finally {
             untilNanos = System.nanoTime();
             for (Traffic traffic : traffics) {
@@ -293,27 +293,27 @@ final class MovesDrill {
     /// Returns a constant number of clients, spread over the members. A client whose node is gone fails over to the
     /// next node.
     private Clients clients() {
-        List<Integer> homes = IntStream.range(0, NODES)
+        List<Integer> firstNodes = IntStream.range(0, NODES)
                 .mapToObj(client -> members.get(client % members.size()))
                 .toList();
-        return new Clients(fleet, homes, List.of(), true);
+        return new Clients(fleet, firstNodes, List.of(), true);
     }
 
     private void awaitPlan(String what, Predicate<PlanDocument> condition) throws IOException {
         try {
             questions.await(what, () -> {
-                Pause.millis(LOOK_MILLIS);
+                Pause.millis(POLL_MILLIS);
                 return condition.test(show());
             });
         } catch (IOException failed) {
             throw new IOException(
                     failed.getMessage() + "\n"
-                            + questions.command(ASKED, "plan").output(),
+                            + questions.command(PLAN_NODE, "plan").output(),
                     failed);
         }
     }
 
     private PlanDocument show() throws IOException {
-        return questions.plan(ASKED);
+        return questions.plan(PLAN_NODE);
     }
 }

@@ -3,7 +3,7 @@ package io.murmur.load.moves;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.history.Load;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.scene.Enclosure;
@@ -124,11 +124,11 @@ public final class MovesTest implements Callable<Integer> {
                 MurmurFleet.SHORT_LIVED,
                 MovesDrill.SETTINGS + "murmur.cluster.partitions = " + partitions
                         + "\nmurmur.exchange.bytes-per-second = " + rate + "\n")) {
-            Questions questions = new Questions(fleet, options.program(), List.of(), List.of(), millis(limitSeconds));
+            AdminClient questions = new AdminClient(fleet, options.program(), List.of(), List.of(), millis(limitSeconds));
             findings = new MovesDrill(questions, network, plan, System.err::println).run();
         }
         lines.addAll(findings.report());
-        options.tell(lines);
+        options.writeReport(lines);
         return findings.allKept() ? 0 : 1;
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.load.moves;
 
 import io.murmur.load.drill.Findings;
-import io.murmur.load.history.Dialogue;
+import io.murmur.load.history.HistoryClient;
 import io.murmur.load.history.Event;
 import io.murmur.load.history.Load;
 import io.murmur.load.history.Readback;
@@ -54,7 +54,7 @@ final class Traffic {
     }
 
     private void fill(Fleet clients, int filler) {
-        try (Dialogue dialogue = load.dialogue(clients, filler % clients.size())) {
+        try (HistoryClient dialogue = load.dialogue(clients, filler % clients.size())) {
             for (int key = filler; key <= load.keys(); key += FILLERS) {
                 history.add(dialogue.perform(Event.Kind.SET, key, values.incrementAndGet()));
             }
@@ -91,16 +91,16 @@ final class Traffic {
     }
 
     /// Reads every key and counter through each of the nodes, and checks all values that clients have read.
-    void judge(Fleet nodes, long patienceMillis, Findings findings) {
+    void judge(Fleet nodes, long timeoutMillis, Findings findings) {
         List<Integer> all = IntStream.range(0, nodes.size()).boxed().toList();
-        Readback readback = new Readback(nodes, load, patienceMillis);
+        Readback readback = new Readback(nodes, load, timeoutMillis);
         List<Event> reads = readback.through(all);
         if (readback.missing(all, reads) > 0) {
             findings.fault(name + ": " + readback.missing(all, reads) + " reads were not answered");
         }
         history.addAll(reads);
         findings.history(name, history);
-        increments.forEach(stage -> findings.faults(stage.faults(nodes, patienceMillis)));
+        increments.forEach(stage -> findings.faults(stage.faults(nodes, timeoutMillis)));
         findings.say(
                 increments.stream().mapToLong(Increments::acknowledged).sum() + " acknowledged increments of " + name);
     }

@@ -2,7 +2,7 @@ package io.murmur.load.operator;
 
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.scene.Enclosure;
 import io.murmur.load.scene.Network;
@@ -93,7 +93,7 @@ public final class CarelessOperator implements Callable<Integer> {
             names = "--patience",
             description = "Timeout in seconds for each condition that the drill waits for "
                     + "(default: ${DEFAULT-VALUE}).")
-    private int patienceSeconds = 180;
+    private int timeoutSeconds = 180;
 
     @Mixin
     private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/operator.txt");
@@ -152,13 +152,13 @@ public final class CarelessOperator implements Callable<Integer> {
             lines.add("logs of the operator and the nodes: " + data);
             lines.add("to repeat: " + repetition(plan, drill.steps()));
             lines.addAll(findings.report());
-            options.tell(lines);
+            options.writeReport(lines);
             return findings.allKept() ? 0 : 1;
         }
     }
 
-    private Questions questionsTo(MurmurFleet fleet) {
-        return new Questions(fleet, options.program(), List.of(), List.of(), patienceSeconds * 1_000L);
+    private AdminClient questionsTo(MurmurFleet fleet) {
+        return new AdminClient(fleet, options.program(), List.of(), List.of(), timeoutSeconds * 1_000L);
     }
 
     /// @param skipped receives a line for each action that this machine does not support

@@ -98,7 +98,7 @@ final class Client implements AutoCloseable {
     }
 
     private String fail(Ledger.Write write, IOException failed) {
-        boolean isRefused = failed instanceof RespClient.RefusedException refused && refused.isFinal();
+        boolean isRefused = failed instanceof RespClient.RefusedException refused && refused.isNotExecuted();
         ledger.end(write, isRefused ? Ledger.Outcome.REFUSED : Ledger.Outcome.UNKNOWN);
         return count(failed);
     }

@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.drill.Folders;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
@@ -42,7 +42,7 @@ final class Cluster {
 
     static final String ACCEPT_LOSS = "--accept-loss";
 
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
     private static final long RETRY_MILLIS = 2_000;
     /// The exit code of `timeout` when it has stopped its command.
     private static final int TIMED_OUT = 124;
@@ -53,7 +53,7 @@ final class Cluster {
         String obstacle() throws IOException;
     }
 
-    private final Questions questions;
+    private final AdminClient questions;
     private final MurmurFleet fleet;
     private final Ledgers ledgers;
     private final Consumer<String> progress;
@@ -63,7 +63,7 @@ final class Cluster {
     private final Map<Integer, List<Integer>> listed = new TreeMap<>();
     private int commands;
 
-    Cluster(Questions questions, Ledgers ledgers, Consumer<String> progress) {
+    Cluster(AdminClient questions, Ledgers ledgers, Consumer<String> progress) {
         this.questions = questions;
         this.fleet = questions.nodes();
         this.ledgers = ledgers;
@@ -74,7 +74,7 @@ final class Cluster {
         return fleet;
     }
 
-    Questions questions() {
+    AdminClient questions() {
         return questions;
     }
 
@@ -155,7 +155,7 @@ final class Cluster {
     }
 
     /// Replaces the data directory of a stopped node with `copy`.
-    void putBack(int node, Path copy) throws IOException {
+    void replaceDisk(int node, Path copy) throws IOException {
         say("put " + copy.getFileName() + " in place of the disk of " + MurmurFleet.name(node));
         Folders.remove(fleet.dataDirectory(node));
         Files.move(copy, fleet.dataDirectory(node));
@@ -181,7 +181,7 @@ final class Cluster {
                 supervise();
                 obstacle[0] = obstacleOf(goal);
                 if (!obstacle[0].isEmpty()) {
-                    Pause.millis(LOOK_MILLIS);
+                    Pause.millis(POLL_MILLIS);
                 }
                 return obstacle[0].isEmpty();
             });
@@ -200,8 +200,8 @@ final class Cluster {
 
     /// Waits for `millis`, and supervises the nodes during that time.
     void pass(long millis) throws IOException {
-        for (long left = millis; left > 0; left -= LOOK_MILLIS) {
-            Pause.millis(Math.min(left, LOOK_MILLIS));
+        for (long left = millis; left > 0; left -= POLL_MILLIS) {
+            Pause.millis(Math.min(left, POLL_MILLIS));
             supervise();
         }
     }
@@ -219,7 +219,7 @@ final class Cluster {
     }
 
     private void restartEnded(int node) throws IOException {
-        String words = fleet.lastWords(node).strip();
+        String words = fleet.logTail(node).strip();
         if (!onOldDisk.contains(node)) {
             throw new IOException(MurmurFleet.name(node) + " has exited by itself:\n" + words);
         }
@@ -242,7 +242,7 @@ final class Cluster {
     }
 
     /// Retries a command until it succeeds. The cluster may reject the command until it has noticed a change.
-    void insist(int node, String... words) throws IOException {
+    void retryUntilSuccess(int node, String... words) throws IOException {
         await("murmur " + String.join(" ", words) + " succeeds", () -> {
             Commands.Ended ended = command(node, words);
             if (ended.exit() == 0) {

@@ -1,8 +1,8 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.drill.Folders;
-import io.murmur.load.raft.Hit;
-import io.murmur.load.raft.HittableNodes;
+import io.murmur.load.raft.NodeFault;
+import io.murmur.load.raft.FaultInjector;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class DiskLosses {
     private final Writers writers;
     private final Inspection inspection;
     private final Plans plans;
-    private final HittableNodes hittable;
+    private final FaultInjector hittable;
 
     DiskLosses(
             Cluster cluster,
@@ -39,7 +39,7 @@ final class DiskLosses {
             Writers writers,
             Inspection inspection,
             Plans plans,
-            HittableNodes hittable) {
+            FaultInjector hittable) {
         this.cluster = cluster;
         this.ledgers = ledgers;
         this.writers = writers;
@@ -77,8 +77,8 @@ final class DiskLosses {
             inspection.readIfServed(victim);
             cluster.kill(victim);
         }
-        cluster.insist(asked, "plan", "replace", MurmurFleet.name(victim));
-        cluster.insist(asked, "plan", "commit", "--no-watch");
+        cluster.retryUntilSuccess(asked, "plan", "replace", MurmurFleet.name(victim));
+        cluster.retryUntilSuccess(asked, "plan", "commit", "--no-watch");
         cluster.start(victim);
         cluster.awaitReady(List.of(victim));
         inspection.readIfServed(victim);
@@ -105,7 +105,7 @@ final class DiskLosses {
         cluster.pass(NOTICE_MILLIS);
 
         cluster.kill(victim);
-        cluster.putBack(victim, snapshot);
+        cluster.replaceDisk(victim, snapshot);
         ledgers.acceptLossOfOneDisk(taken);
         cluster.startOnOldDisk(victim);
         // Murmur can detect the old disk only while a node with newer information is up.
@@ -131,13 +131,13 @@ final class DiskLosses {
     private Path snapshot(int node) throws IOException {
         cluster.say("take a snapshot of the disk of " + MurmurFleet.name(node));
         Path snapshot = cluster.placeFor("snapshot", node);
-        hittable.begin(Hit.PAUSED, Set.of(node));
+        hittable.begin(NodeFault.PAUSED, Set.of(node));
         try {
             // A thread that is in a system call finishes it before it stops.
             Pause.millis(200);
             Folders.copy(cluster.fleet().dataDirectory(node), snapshot);
         } finally {
-            hittable.end(Hit.PAUSED, Set.of(node));
+            hittable.end(NodeFault.PAUSED, Set.of(node));
         }
         return snapshot;
     }
@@ -186,7 +186,7 @@ final class DiskLosses {
     private void restore(int node) throws IOException {
         Path backup = cluster.placeFor("backup", node);
         cluster.runOffline("backup", "--verify", backup.toString());
-        cluster.putBack(node, backup);
+        cluster.replaceDisk(node, backup);
         cluster.start(node, Cluster.ACCEPT_LOSS);
     }
 
@@ -221,7 +221,7 @@ final class DiskLosses {
         }
         Stream<String> words =
                 Stream.of("recover", "--nodes", String.join(",", Cluster.names(left)), Cluster.ACCEPT_LOSS);
-        cluster.insist(left.getFirst(), Stream.concat(words, Stream.of(flags)).toArray(String[]::new));
+        cluster.retryUntilSuccess(left.getFirst(), Stream.concat(words, Stream.of(flags)).toArray(String[]::new));
         inspection.requireService("recover", left);
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.server.http.status.NodeStatus;
@@ -52,7 +52,7 @@ final class Inspection {
             read(kind, pagesToRead(kind, random), cluster.members());
         }
         checkApplications();
-        cluster.insist(cluster.shuffled(random).getFirst(), "verify");
+        cluster.retryUntilSuccess(cluster.shuffled(random).getFirst(), "verify");
         for (int node : cluster.members()) {
             cluster.await(MurmurFleet.name(node) + " reports that all members are healthy", () -> gapSeenBy(node));
         }
@@ -71,7 +71,7 @@ final class Inspection {
     /// Reads every page through every node. Called at the end of the drill, after a checkpoint.
     void readEverything() throws IOException {
         writers.use(List.of());
-        cluster.insist(Cluster.FOUNDER, "verify");
+        cluster.retryUntilSuccess(Cluster.FOUNDER, "verify");
         for (Kind kind : Kind.all()) {
             read(kind, ledgers.of(kind).pagesChangedAfter(0), cluster.members());
         }
@@ -212,7 +212,7 @@ final class Inspection {
 
     /// Waits until a key with a short time to live has expired in every namespace.
     void awaitExpiry(int node) throws IOException {
-        Questions questions = cluster.questions();
+        AdminClient questions = cluster.questions();
         for (Kind kind : Kind.all()) {
             String key = kind.key("lease-" + leases++);
             cluster.await(key + " is set", () -> {

@@ -116,8 +116,8 @@ final class Locks implements Application {
         }
     }
 
-    private void violate(String sentence) {
-        violations.add(sentence + ", at " + OperatorDrill.timeOfDay());
+    private void violate(String message) {
+        violations.add(message + ", at " + OperatorDrill.timeOfDay());
     }
 
     /// Records a data loss. Tokens must keep growing afterwards, unless a fast clock has pushed them beyond the

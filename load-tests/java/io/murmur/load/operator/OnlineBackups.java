@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.drill.Folders;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Site;
@@ -71,7 +71,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
         int node = cluster.shuffled(random).getFirst();
         int run = random.nextInt(Integer.MAX_VALUE);
-        insist(cluster.fleet(), "the samples are written", new Samples(Kind.all(), run, 1)::write);
+        retryUntilSuccess(cluster.fleet(), "the samples are written", new Samples(Kind.all(), run, 1)::write);
         Process backup =
                 cluster.questions().begin(node, withTarget("backup", "--max-rate", SAMPLES_MIB_PER_SECOND, "--to"));
         try {
@@ -83,10 +83,10 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         }
         // The data that the interrupted backup has uploaded becomes outdated here.
         Samples samples = new Samples(Kind.all(), run, 2);
-        insist(cluster.fleet(), "the samples are changed", samples::write);
+        retryUntilSuccess(cluster.fleet(), "the samples are changed", samples::write);
         Ledgers.Moment began = ledgers.now();
         cluster.say(cluster.questions().succeed(node, withTarget("backup", "--to")));
-        insist(cluster.fleet(), "the samples are deleted", samples::delete);
+        retryUntilSuccess(cluster.fleet(), "the samples are deleted", samples::delete);
         writers.use(List.of());
         inNewCluster(Cluster.REPLICAS, Samples.SMALL_VALUES, began, questions -> {
             // A backup stores its namespaces in this order.
@@ -97,7 +97,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             }
             restore(questions);
             List<String> faults = new ArrayList<>();
-            insist(questions.nodes(), "the samples are read", caller -> faults.addAll(samples.faults(caller)));
+            retryUntilSuccess(questions.nodes(), "the samples are read", caller -> faults.addAll(samples.faults(caller)));
             if (!faults.isEmpty()) {
                 throw new IOException("the restore has " + faults.size() + " errors, such as "
                         + faults.stream().limit(5).toList());
@@ -108,7 +108,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
     }
 
     /// Kills a restore as soon as a key appears.
-    private void interruptRestore(Questions questions, String key, boolean killsNode) throws IOException {
+    private void interruptRestore(AdminClient questions, String key, boolean killsNode) throws IOException {
         if (questions.ask(0, "EXISTS", key).equals("1")) {
             return;
         }
@@ -144,7 +144,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
     }
 
     /// Retries `work` on the first node until none of its commands fails.
-    private void insist(MurmurFleet fleet, String goal, Work<Caller> work) throws IOException {
+    private void retryUntilSuccess(MurmurFleet fleet, String goal, Work<Caller> work) throws IOException {
         try (Caller caller = fleet.caller(0, Application.TIMEOUT_MILLIS)) {
             cluster.await(goal, () -> {
                 var _ = caller.connect();
@@ -168,7 +168,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         return Stream.concat(Stream.of(words), rest.stream()).toArray(String[]::new);
     }
 
-    private void inNewCluster(int size, String moreSettings, Ledgers.Moment began, Work<Questions> restore)
+    private void inNewCluster(int size, String moreSettings, Ledgers.Moment began, Work<AdminClient> restore)
             throws IOException {
         Path folder = directory("restored-" + size);
         Folders.renew(folder);
@@ -180,7 +180,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         Path program = cluster.questions().program();
         try (MurmurFleet fleet =
                 new MurmurFleet(Site.onLoopback(size), program, folder, MurmurFleet.SHORT_LIVED, settings)) {
-            var questions = new Questions(
+            var questions = new AdminClient(
                     fleet, program, List.of(), List.of(), cluster.questions().limitMillis());
             for (int node = 0; node < size; node++) {
                 fleet.start(node);
@@ -194,7 +194,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         Folders.remove(folder);
     }
 
-    private void restore(Questions questions) throws IOException {
+    private void restore(AdminClient questions) throws IOException {
         String output = questions.succeed(0, withTarget("restore", "--from"));
         cluster.say("restore into " + questions.nodes().size() + ": "
                 + output.lines().dropWhile(line -> !line.startsWith("Restored")).toList());
@@ -213,7 +213,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             }
         }
         for (Application bank : banks) {
-            insist(restored, "the restored cluster serves " + bank.name(), bank::check);
+            retryUntilSuccess(restored, "the restored cluster serves " + bank.name(), bank::check);
         }
         cluster.supervise();
     }

@@ -1,8 +1,8 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.Questions;
-import io.murmur.load.raft.HittableNodes;
+import io.murmur.load.drill.AdminClient;
+import io.murmur.load.raft.FaultInjector;
 import io.murmur.load.scene.Network;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;
@@ -39,12 +39,12 @@ final class OperatorDrill implements AutoCloseable {
     /// @param clock null if this machine cannot shift clocks
     OperatorDrill(
             OperatorPlan plan,
-            Questions questions,
+            AdminClient questions,
             @Nullable Network network,
             @Nullable ShiftedClock clock,
             Consumer<String> progress) {
         MurmurFleet fleet = questions.nodes();
-        HittableNodes hittable = new HittableNodes(fleet, fleet::pid, network);
+        FaultInjector hittable = new FaultInjector(fleet, fleet::pid, network);
         this.plan = plan;
         this.ledgers = new Ledgers(plan.newApplications());
         this.progress = line -> progress.accept(timeOfDay() + " " + line);

@@ -25,7 +25,7 @@ final class OperatorIT {
 
     @Test
     @Timeout(900)
-    void keepsItsPromisesUnderCarelessOperator(TestReporter reporter) throws IOException {
+    void keepsGuaranteesUnderCarelessOperator(TestReporter reporter) throws IOException {
         Commands.Ended ended = Commands.run(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",

@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.raft.Hit;
-import io.murmur.load.raft.HittableNodes;
+import io.murmur.load.raft.NodeFault;
+import io.murmur.load.raft.FaultInjector;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
@@ -17,7 +17,7 @@ final class Outages {
 
     private static final int WRITES = 10;
     private static final int LAST_MILLIS_MAX = 6_000;
-    private static final List<Hit> CUTS = List.of(Hit.CUT_OFF, Hit.CUT_FROM_ONE, Hit.MUTE, Hit.DEAF);
+    private static final List<NodeFault> CUTS = List.of(NodeFault.CUT_OFF, NodeFault.CUT_FROM_ONE, NodeFault.MUTE, NodeFault.DEAF);
     private static final List<Integer> SHIFTS_SECONDS = List.of(-86_400, -30, 2, 30, 86_400);
     private static final int FLOOD_VALUE_BYTES = 512 << 10;
     /// The number of bytes to write so that a log that is never released exceeds its limit.
@@ -28,14 +28,14 @@ final class Outages {
     private final Cluster cluster;
     private final Writers writers;
     private final Inspection inspection;
-    private final HittableNodes hittable;
+    private final FaultInjector hittable;
     private final @Nullable ShiftedClock clock;
 
     Outages(
             Cluster cluster,
             Writers writers,
             Inspection inspection,
-            HittableNodes hittable,
+            FaultInjector hittable,
             @Nullable ShiftedClock clock) {
         this.cluster = cluster;
         this.writers = writers;
@@ -49,7 +49,7 @@ final class Outages {
         List<Integer> nodes = cluster.shuffled(random);
         List<Integer> victims = nodes.subList(0, random.nextBoolean() ? 1 : 1 + random.nextInt(nodes.size()));
         victims.forEach(cluster::kill);
-        last(victims, random);
+        sustainFault(victims, random);
         for (int node : victims) {
             cluster.start(node);
         }
@@ -57,26 +57,26 @@ final class Outages {
     }
 
     void pause(RandomGenerator random) throws IOException {
-        hit(Hit.PAUSED, random);
+        hit(NodeFault.PAUSED, random);
     }
 
     void partition(RandomGenerator random) throws IOException {
         hit(CUTS.get(random.nextInt(CUTS.size())), random);
     }
 
-    private void hit(Hit hit, RandomGenerator random) throws IOException {
+    private void hit(NodeFault hit, RandomGenerator random) throws IOException {
         int victim = cluster.shuffled(random).getFirst();
         cluster.say(MurmurFleet.name(victim) + ": " + hit.what());
         hittable.begin(hit, Set.of(victim));
         try {
-            last(List.of(victim), random);
+            sustainFault(List.of(victim), random);
         } finally {
             hittable.end(hit, Set.of(victim));
         }
     }
 
     /// Waits for the duration of a fault. If the fault affects a single node, the other nodes must serve.
-    private void last(List<Integer> victims, RandomGenerator random) throws IOException {
+    private void sustainFault(List<Integer> victims, RandomGenerator random) throws IOException {
         cluster.pass(random.nextInt(LAST_MILLIS_MAX));
         if (victims.size() == 1) {
             inspection.awaitService(cluster.membersExcept(victims));

@@ -42,8 +42,8 @@ final class Plans {
         form(List.of(Cluster.FOUNDER));
         inspection.awaitWrites(Kind.all(), WRITES);
         startNew(List.of(1, 2));
-        cluster.insist(Cluster.FOUNDER, "plan", "join");
-        cluster.insist(Cluster.FOUNDER, "plan", "replicas", Integer.toString(Cluster.REPLICAS));
+        cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "join");
+        cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "replicas", Integer.toString(Cluster.REPLICAS));
         commit(Cluster.REPLICAS, random);
     }
 
@@ -75,12 +75,12 @@ final class Plans {
                 .toList();
         if (!spare.isEmpty()) {
             startNew(spare);
-            cluster.insist(Cluster.FOUNDER, "plan", "join");
+            cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "join");
             commit(Cluster.REPLICAS, random);
             return;
         }
         int leaving = 1 + random.nextInt(Cluster.NODES - 1);
-        cluster.insist(Cluster.FOUNDER, "plan", "leave", MurmurFleet.name(leaving));
+        cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "leave", MurmurFleet.name(leaving));
         cluster.dismiss(leaving);
         commit(Cluster.REPLICAS, random);
         cluster.stop(leaving);
@@ -94,7 +94,7 @@ final class Plans {
         switch (random.nextInt(3)) {
             case 0 -> {
                 for (int replicas : List.of(1 + random.nextInt(2), Cluster.REPLICAS)) {
-                    cluster.insist(Cluster.FOUNDER, "plan", "replicas", Integer.toString(replicas));
+                    cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "replicas", Integer.toString(replicas));
                     commit(replicas, random);
                 }
             }
@@ -108,7 +108,7 @@ final class Plans {
         int old = weightOf(name);
         List<Integer> others = WEIGHTS.stream().filter(weight -> weight != old).toList();
         int weight = others.get(random.nextInt(others.size()));
-        cluster.insist(Cluster.FOUNDER, "plan", "weight", name, Integer.toString(weight));
+        cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "weight", name, Integer.toString(weight));
         commit(Cluster.REPLICAS, random);
         int now = weightOf(name);
         inspection.require("plan weight", now == weight ? List.of() : List.of(name + " has the weight " + now));
@@ -125,7 +125,7 @@ final class Plans {
     private void addNamespace(RandomGenerator random) throws IOException {
         String name = "added" + namespaces++;
         String protocol = CONSENSUS_PROTOCOLS.get(random.nextInt(CONSENSUS_PROTOCOLS.size()));
-        cluster.insist(Cluster.FOUNDER, "plan", "namespace", name, "protocol=" + protocol);
+        cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "namespace", name, "protocol=" + protocol);
         commit(Cluster.REPLICAS, random);
         for (int node : cluster.members()) {
             // The default namespace has no lists.
@@ -140,7 +140,7 @@ final class Plans {
     void changeProtocol(RandomGenerator random) throws IOException {
         useAndEmpty();
         for (String protocol : List.of(random.nextBoolean() ? "raft" : "active", "paxos")) {
-            cluster.insist(Cluster.FOUNDER, "plan", "namespace", CHANGING, "protocol=" + protocol);
+            cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "namespace", CHANGING, "protocol=" + protocol);
             commit(Cluster.REPLICAS, random);
             String now =
                     Objects.requireNonNull(
@@ -178,7 +178,7 @@ final class Plans {
     /// Commits the draft and watches the plan. In one of three cases, a node is killed while the plan runs.
     private void commit(int replicas, RandomGenerator random) throws IOException {
         int victim = cluster.shuffled(random).getFirst();
-        cluster.insist(Cluster.FOUNDER, "plan", "commit", "--no-watch");
+        cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "commit", "--no-watch");
         if (random.nextInt(3) == 0) {
             cluster.pass(random.nextInt(2_000));
             cluster.kill(victim);
@@ -190,7 +190,7 @@ final class Plans {
 
     /// Runs `plan watch` until it reports that the plan is finished, and verifies that report.
     void watch(int node, int replicas) throws IOException {
-        cluster.insist(node, "plan", "watch");
+        cluster.retryUntilSuccess(node, "plan", "watch");
         PlanDocument plan = cluster.questions().plan(node);
         inspection.require(
                 "plan watch",

@@ -28,7 +28,7 @@ final class ScheduleTest {
     }
 
     @Test
-    void repeatsSeedHoweverMuchEachStepDraws() {
+    void sameSeedGivesSameStepsHoweverManyChoicesEachStepMakes() {
         assertEquals(steps(7, 0), steps(7, 5));
         assertNotEquals(steps(7, 0), steps(8, 0));
     }

@@ -23,7 +23,7 @@ import java.util.Map;
 public final class CassandraTarget implements Target {
 
     /// The command that prints Cassandra's version, or names a missing prerequisite.
-    public static final List<String> QUESTION = List.of("load-tests/benchmarks/cassandra.d/start", "--version");
+    public static final List<String> VERSION_COMMAND = List.of("load-tests/benchmarks/cassandra.d/start", "--version");
 
     private static final int NODES = 3;
     private static final int READY_SECONDS = 180;
@@ -35,12 +35,12 @@ public final class CassandraTarget implements Target {
 
     /// Downloads Cassandra if it is missing, and starts the nodes with their data under `folder`.
     public CassandraTarget(Path folder) throws IOException {
-        Commands.succeed(QUESTION);
+        Commands.succeed(VERSION_COMMAND);
         for (int node = 0; node < NODES; node++) {
             Path home = Files.createDirectories(folder.resolve("n" + node)).toAbsolutePath();
             Files.writeString(home.resolve("cassandra.yaml"), configuration(node));
             processes.add(ServerProcess.start(
-                    List.of(QUESTION.getFirst(), home.toString()), Map.of(), folder.resolve("n" + node + ".log")));
+                    List.of(VERSION_COMMAND.getFirst(), home.toString()), Map.of(), folder.resolve("n" + node + ".log")));
         }
         for (InetSocketAddress address : addresses()) {
             await(address, Consistency.ONE, "SELECT key FROM system.local");

@@ -101,8 +101,8 @@ final class PekkoDataNode {
     }
 
     /// Sends a request to the replicator. The replicator's own timeout is shorter, so it always replies in time.
-    private Object ask(Object question) {
-        return Patterns.ask(replicator, question, LIMIT.multipliedBy(2))
+    private Object ask(Object request) {
+        return Patterns.ask(replicator, request, LIMIT.multipliedBy(2))
                 .toCompletableFuture()
                 .join();
     }

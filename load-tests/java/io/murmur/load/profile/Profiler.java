@@ -1,6 +1,6 @@
 package io.murmur.load.profile;
 
-import io.murmur.load.generator.Watch;
+import io.murmur.load.generator.RoundListener;
 import io.murmur.load.target.ProcessCpu;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +18,7 @@ import jdk.jfr.consumer.RecordingFile;
 ///
 /// Profiling takes a sample every 10 ms of CPU time, and costs about one percent. Do not report the figures of a
 /// profiled round as results.
-public final class Profiler implements Watch {
+public final class Profiler implements RoundListener {
 
     private static final String RECORDING = "load";
     private static final int COMMAND_SECONDS = 60;

@@ -40,7 +40,7 @@ record Evidence(List<String> lines) {
     }
 
     /// Returns the number of duplicate executions.
-    int repeats() {
+    int duplicates() {
         return count("done") - new HashSet<>(of("done")).size();
     }
 
@@ -64,8 +64,8 @@ record Evidence(List<String> lines) {
             found.add("accepted and never done: "
                     + missing().stream().limit(EXAMPLES_MAX).toList());
         }
-        if (repeats() > count("cut")) {
-            found.add(repeats() + " repeats, but only " + count("cut") + " cut connections");
+        if (duplicates() > count("cut")) {
+            found.add(duplicates() + " repeats, but only " + count("cut") + " cut connections");
         }
         if (count("error") > 0 && count("cut") == 0) {
             found.add("an error although no connection was closed: " + of("error").getFirst());

@@ -13,7 +13,7 @@ final class EvidenceTest {
     }
 
     @Test
-    void onlyACutPopExcusesALostJob() {
+    void allowsLostJobOnlyAfterInterruptedPop() {
         String notes = "done 1, accepted 1, accepted 2, killed, ";
         List<String> lost = List.of("accepted and never done: [2]");
         assertEquals(lost, judge(Delivery.POPPED, notes + "cut"));
@@ -22,21 +22,21 @@ final class EvidenceTest {
     }
 
     @Test
-    void aWorkerMayDropAJobOnlyWhenAConnectionIsCut() {
+    void allowsDroppedJobOnlyAfterBrokenConnection() {
         String notes = "done 1, accepted 2, popped 2, killed";
         assertEquals(List.of("accepted and never done: [2]"), judge(Delivery.POPPED, notes));
         assertEquals(List.of(), judge(Delivery.POPPED, notes + ", cut"));
     }
 
     @Test
-    void onlyAKillExcusesAMissedMessage() {
+    void allowsMissedMessageOnlyAfterKill() {
         String notes = "accepted 1, accepted 2, accepted 3, accepted 4, done 1, done 2, done 4";
         assertEquals(List.of("accepted and never done: [3]"), judge(Delivery.PUBLISHED, notes));
         assertEquals(List.of(), judge(Delivery.PUBLISHED, notes + ", killed"));
     }
 
     @Test
-    void aCutConnectionExcusesOneRepeat() {
+    void allowsOneDuplicatePerBrokenConnection() {
         assertEquals(List.of(), judge(Delivery.RESERVED, "done 1, killed, cut, error lost, done 1"));
         assertEquals(
                 List.of("2 repeats, but only 1 cut connections"),
@@ -44,14 +44,14 @@ final class EvidenceTest {
     }
 
     @Test
-    void nothingExcusesTwoHoldersOfALock() {
+    void neverAllowsTwoHoldersOfALock() {
         String notes = "enter a, enter b, leave a, done 1, killed, cut, enter a";
         assertEquals(List.of(), judge(Delivery.DIRECT, notes));
         assertEquals(List.of("two clients held the lock b in line 8"), judge(Delivery.DIRECT, notes + ", enter b"));
     }
 
     @Test
-    void aProgramThatOnlyMeetsErrorsFails() {
+    void failsProgramThatOnlyGetsErrors() {
         assertEquals(
                 List.of("nothing was done", "an error although no connection was closed: ERR"),
                 judge(Delivery.DIRECT, "ready, error ERR, finished"));

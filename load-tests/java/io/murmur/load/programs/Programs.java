@@ -171,7 +171,7 @@ public final class Programs implements Callable<Integer> {
             try {
                 Readiness.await("node " + node, PROGRESS_SECONDS, List.of(), () -> takesWrites(address));
             } catch (IOException e) {
-                throw new IOException(e.getMessage() + "\n" + fleet.lastWords(node), e);
+                throw new IOException(e.getMessage() + "\n" + fleet.logTail(node), e);
             }
         }
     }
@@ -237,7 +237,7 @@ public final class Programs implements Callable<Integer> {
         for (RunningProgram program : programs) {
             allPassed &= program.report(lines::add);
         }
-        options.tell(lines);
+        options.writeReport(lines);
         return allPassed;
     }
 }

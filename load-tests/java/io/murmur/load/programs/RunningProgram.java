@@ -96,7 +96,7 @@ final class RunningProgram implements AutoCloseable {
         }
         String reason = process.isAlive() ? "no note `" + word + "` for " + seconds + " s" : "the program has ended";
         isInstalled = end() != NOT_INSTALLED;
-        failures.add((isInstalled ? reason + "; the end of " + log + ":\n" : "") + process.lastWords());
+        failures.add((isInstalled ? reason + "; the end of " + log + ":\n" : "") + process.logTail());
     }
 
     /// Tells the program to stop its loop. Its workers keep running.
@@ -132,7 +132,7 @@ final class RunningProgram implements AutoCloseable {
                 isInstalled ? result : "NOT RUN",
                 evidence.count("done"),
                 evidence.missing().size(),
-                evidence.repeats(),
+                evidence.duplicates(),
                 evidence.count("cut"),
                 evidence.count("error"),
                 String.join("", evidence.of("version"))));

@@ -53,8 +53,8 @@ final class SingleRedis implements Fleet {
     }
 
     @Override
-    public String lastWords(int node) throws IOException {
-        return process == null ? "never started" : process.lastWords();
+    public String logTail(int node) throws IOException {
+        return process == null ? "never started" : process.logTail();
     }
 
     @Override

@@ -28,10 +28,10 @@ final class JudgementTest {
     }
 
     @Test
-    void holdsOnlyPaxosToShortWaitWhenNodeFallsSilent() {
+    void appliesShortWaitLimitOnlyToPaxosWhenNodeStopsReplying() {
         List<Wait> second = List.of(new Wait(1, 0, 1_000_000_000));
         Map<Protocol, List<Wait>> waits = Map.of(Protocol.RAFT, second, Protocol.PAXOS, second);
-        Stage stage = new Stage(1, Hit.PAUSED, Set.of(0), 0, 1, 2, List.of(), List.of(), waits, Map.of(), List.of());
+        Stage stage = new Stage(1, NodeFault.PAUSED, Set.of(0), 0, 1, 2, List.of(), List.of(), waits, Map.of(), List.of());
 
         RaftReport report = RaftReport.of(List.of(stage), new RaftPlan(1, 500, 1, 1, 1, 300, 2_000, 300));
 
@@ -66,7 +66,7 @@ final class JudgementTest {
     }
 
     @Test
-    void tellsRefusalsFromAnswers() {
+    void distinguishesRejectionsFromOtherReplies() {
         assertEquals(REFUSED, outcomeOf("CLUSTERDOWN"));
         assertEquals(REFUSED, outcomeOf("EXECABORT"));
         assertEquals(OPEN, outcomeOf("UNKNOWN"));
@@ -78,14 +78,14 @@ final class JudgementTest {
     }
 
     @Test
-    void takesNilOfExecForRefusalOnlyAfterWatch() {
-        assertEquals(REFUSED, RecordingClient.outcomeOf(Replies.NO_LISTING, true, 1));
-        assertInstanceOf(Outcome.Answered.class, RecordingClient.outcomeOf(Replies.NO_LISTING, false, 1));
+    void treatsNilFromExecAsRejectionOnlyAfterWatch() {
+        assertEquals(REFUSED, RecordingClient.outcomeOf(Replies.NULL_ARRAY, true, 1));
+        assertInstanceOf(Outcome.Answered.class, RecordingClient.outcomeOf(Replies.NULL_ARRAY, false, 1));
     }
 
     @Test
     void namesFaults() {
-        assertEquals(List.of(Hit.CUT_OFF, Hit.KILLED), Hit.named(List.of("cut-off", "killed")));
-        assertThrows(IllegalArgumentException.class, () -> Hit.named(List.of("flood")));
+        assertEquals(List.of(NodeFault.CUT_OFF, NodeFault.KILLED), NodeFault.named(List.of("cut-off", "killed")));
+        assertThrows(IllegalArgumentException.class, () -> NodeFault.named(List.of("flood")));
     }
 }

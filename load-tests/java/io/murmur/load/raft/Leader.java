@@ -26,13 +26,13 @@ public final class Leader {
             client.send("CLUSTER", "SLOTS");
             slots = client.answer();
         }
-        if (!(slots instanceof Reply.Listing(var ranges))) {
+        if (!(slots instanceof Reply.Array(var ranges))) {
             throw new IOException("CLUSTER SLOTS was answered with " + slots);
         }
         int[] leaders = new int[SLOTS];
         for (Reply one : ranges) {
             // A slot range consists of its start, its end, and its nodes. The first node is the leader.
-            if (one instanceof Reply.Listing(var range) && range.get(2) instanceof Reply.Listing(var node)) {
+            if (one instanceof Reply.Array(var range) && range.get(2) instanceof Reply.Array(var node)) {
                 Arrays.fill(leaders, numberOf(range.get(0)), numberOf(range.get(1)) + 1, placeOf(node, fleet));
             }
         }
@@ -40,7 +40,7 @@ public final class Leader {
     }
 
     private static int numberOf(Reply reply) {
-        return Math.toIntExact(((Reply.Whole) reply).value());
+        return Math.toIntExact(((Reply.Int) reply).value());
     }
 
     private static int placeOf(List<Reply> node, Fleet fleet) throws IOException {

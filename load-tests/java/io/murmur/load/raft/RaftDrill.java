@@ -19,7 +19,7 @@ final class RaftDrill {
 
     private static final double NANOS = 1e9;
 
-    private final HittableNodes nodes;
+    private final FaultInjector nodes;
     private final RaftPlan plan;
     private final Path folder;
     private final Consumer<String> progress;
@@ -27,7 +27,7 @@ final class RaftDrill {
     private final List<Stage> stages = new ArrayList<>();
 
     /// @param folder the directory for the histories
-    RaftDrill(HittableNodes nodes, RaftPlan plan, Path folder, Consumer<String> progress) throws IOException {
+    RaftDrill(FaultInjector nodes, RaftPlan plan, Path folder, Consumer<String> progress) throws IOException {
         this.nodes = nodes;
         this.plan = plan;
         this.folder = Files.createDirectories(folder);
@@ -48,7 +48,7 @@ final class RaftDrill {
                 words.append("\n--- node ")
                         .append(node)
                         .append(": ")
-                        .append(nodes.fleet().lastWords(node));
+                        .append(nodes.fleet().logTail(node));
             }
             throw new IOException(words.toString());
         }
@@ -86,16 +86,16 @@ final class RaftDrill {
     ///
     /// @param node the affected node, unless the fault affects all nodes
     /// @return whether all nodes serve afterwards. If they do not, further faults would show nothing new
-    boolean run(Hit hit, int node) throws IOException {
+    boolean run(NodeFault hit, int node) throws IOException {
         int number = stages.size() + 1;
-        Set<Integer> victims = hit == Hit.ALL_KILLED ? all() : Set.of(node);
+        Set<Integer> victims = hit == NodeFault.ALL_KILLED ? all() : Set.of(node);
         List<KeyFamily> families = KeyFamily.of(number);
         try (RecordingClients clients =
                 new RecordingClients(nodes.fleet(), number, families, plan.clientsPerNode(), plan.thinkMicros())) {
             Pause.millis(plan.steadyMillis());
             long fromNanos = System.nanoTime();
             nodes.begin(hit, victims);
-            Pause.millis(plan.hitMillis());
+            Pause.millis(plan.faultMillis());
             long healNanos = System.nanoTime();
             nodes.end(hit, victims);
             List<String> faults = new ArrayList<>();

@@ -8,14 +8,14 @@ import io.murmur.linear.HistoryFile;
 import io.murmur.linear.LinearizabilityChecker;
 import io.murmur.linear.Verdict;
 import io.murmur.load.fake.EngineFleet;
-import io.murmur.load.fake.EngineFleet.Lie;
+import io.murmur.load.fake.EngineFleet.Defect;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the whole drill against a fake in-memory store. The drill must detect each deliberate bug ([Lie]), and must
+/// Runs the whole drill against a fake in-memory store. The drill must detect each deliberate bug ([Defect]), and must
 /// pass a correct store.
 @Timeout(60)
 final class RaftDrillTest {
@@ -28,7 +28,7 @@ final class RaftDrillTest {
 
     @Test
     void reportsNoFaultOfCorrectStore() throws IOException {
-        RaftReport report = run(Lie.NONE);
+        RaftReport report = run(Defect.NONE);
         assertTrue(report.allKept() && report.isDecided(), () -> textOf(report));
         assertTrue(report.results().getFirst().answered() > 100, () -> textOf(report));
         assertEquals("all guarantees held", report.lines("histories").getLast());
@@ -36,37 +36,37 @@ final class RaftDrillTest {
 
     @Test
     void keepsHistoryThatOthersCanCheck() throws IOException {
-        run(Lie.NONE);
+        run(Defect.NONE);
         var history = HistoryFile.read(folder.resolve("02-all-killed.jsonl"));
         assertEquals(new Verdict.Right(), new LinearizabilityChecker(LinearizabilityChecker.RUNS_MAX).check(history));
     }
 
     @Test
     void countsLostOperations() throws IOException {
-        RaftReport report = run(Lie.FORGETS);
+        RaftReport report = run(Defect.FORGETS);
         assertTrue(report.results().stream().anyMatch(result -> result.marks().lost() > 0), () -> textOf(report));
         assertFalse(report.allKept());
     }
 
     @Test
     void countsOperationsDoneTwice() throws IOException {
-        RaftReport report = run(Lie.REPEATS);
+        RaftReport report = run(Defect.REPEATS);
         assertTrue(report.results().stream().anyMatch(result -> result.marks().twice() > 0), () -> textOf(report));
         assertFalse(report.allKept());
     }
 
     @Test
     void noticesThatWatchedKeyHadChanged() throws IOException {
-        RaftReport report = run(Lie.IGNORES_WATCH);
+        RaftReport report = run(Defect.IGNORES_WATCH);
         assertTrue(textOf(report).contains("since WATCH"), () -> textOf(report));
     }
 
-    private RaftReport run(Lie lie) throws IOException {
-        try (EngineFleet fleet = new EngineFleet(lie)) {
-            RaftDrill drill = new RaftDrill(new HittableNodes(fleet, _ -> -1, null), QUICK, folder, _ -> {});
+    private RaftReport run(Defect defect) throws IOException {
+        try (EngineFleet fleet = new EngineFleet(defect)) {
+            RaftDrill drill = new RaftDrill(new FaultInjector(fleet, _ -> -1, null), QUICK, folder, _ -> {});
             drill.begin();
-            drill.run(Hit.KILLED, 1);
-            drill.run(Hit.ALL_KILLED, 0);
+            drill.run(NodeFault.KILLED, 1);
+            drill.run(NodeFault.ALL_KILLED, 0);
             return RaftReport.of(drill.finish(), QUICK);
         }
     }

@@ -119,7 +119,7 @@ public final class RaftFaults implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        List<Hit> hits = options.checked(this::hits);
+        List<NodeFault> hits = options.checked(this::hits);
         RaftPlan plan = options.checked(this::plan);
         Path data = options.newFolder();
         Path histories = data.resolve("histories");
@@ -132,7 +132,7 @@ public final class RaftFaults implements Callable<Integer> {
                 Map.of(),
                 KeyFamily.SETTINGS)) {
             RaftDrill drill =
-                    new RaftDrill(new HittableNodes(fleet, fleet::pid, network), plan, histories, System.err::println);
+                    new RaftDrill(new FaultInjector(fleet, fleet::pid, network), plan, histories, System.err::println);
             drill.begin();
             drill.warmUp(millis(warmUpSeconds));
             hitAll(drill, hits, Leader.of(fleet));
@@ -141,14 +141,14 @@ public final class RaftFaults implements Callable<Integer> {
         RaftReport report = RaftReport.of(stages, plan);
         List<String> lines = new ArrayList<>(List.of(Machine.description()));
         lines.addAll(report.lines(histories.toString()));
-        options.tell(lines);
+        options.writeReport(lines);
         return !report.allKept() ? 1 : report.isDecided() ? 0 : UNDECIDED;
     }
 
-    private void hitAll(RaftDrill drill, List<Hit> hits, int leader) throws IOException {
+    private void hitAll(RaftDrill drill, List<NodeFault> hits, int leader) throws IOException {
         int times = rounds != null ? Math.min(rounds, ROUNDS_MAX) : isQuick ? 1 : 2;
         for (int round = 0; round < times; round++) {
-            for (Hit hit : hits) {
+            for (NodeFault hit : hits) {
                 if (!hitNodes(drill, hit, leader)) {
                     return;
                 }
@@ -159,8 +159,8 @@ public final class RaftFaults implements Callable<Integer> {
     /// Injects a fault into one node after another, beginning with the leader.
     ///
     /// @return whether all nodes serve afterwards
-    private boolean hitNodes(RaftDrill drill, Hit hit, int leader) throws IOException {
-        int nodesHit = isQuick || hit == Hit.ALL_KILLED ? 1 : NODES;
+    private boolean hitNodes(RaftDrill drill, NodeFault hit, int leader) throws IOException {
+        int nodesHit = isQuick || hit == NodeFault.ALL_KILLED ? 1 : NODES;
         boolean isServed = true;
         for (int i = 0; i < nodesHit && isServed; i++) {
             isServed = drill.run(hit, (leader + i) % NODES);
@@ -168,8 +168,8 @@ public final class RaftFaults implements Callable<Integer> {
         return isServed;
     }
 
-    private List<Hit> hits() {
-        List<Hit> wanted = names.isEmpty() ? Arrays.asList(Hit.values()) : Hit.named(names);
+    private List<NodeFault> hits() {
+        List<NodeFault> wanted = names.isEmpty() ? Arrays.asList(NodeFault.values()) : NodeFault.named(names);
         return wanted.stream().filter(hit -> hasNetworks || !hit.needsNetwork()).toList();
     }
 

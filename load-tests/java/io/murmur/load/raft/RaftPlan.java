@@ -5,7 +5,7 @@ package io.murmur.load.raft;
 /// @param clientsPerNode the number of clients of each protocol on each node
 /// @param thinkMicros a client's average pause between steps
 /// @param steadyMillis how long the load runs before and after a fault
-/// @param hitMillis how long a fault lasts
+/// @param faultMillis how long a fault lasts
 /// @param readyMillis the timeout for all nodes to serve again, and for the reads afterwards
 /// @param endedMillis how long `raft` clients of other nodes may wait when a process exits, or 0 for no limit
 /// @param silentMillis how long these clients may wait when a node stops replying, or 0 for no limit
@@ -14,7 +14,7 @@ record RaftPlan(
         int clientsPerNode,
         int thinkMicros,
         long steadyMillis,
-        long hitMillis,
+        long faultMillis,
         long readyMillis,
         long endedMillis,
         long silentMillis,
@@ -29,7 +29,7 @@ record RaftPlan(
         require(clientsPerNode > 0 && clientsPerNode <= CLIENTS_MAX, "a node has 1 to " + CLIENTS_MAX + " clients");
         require(thinkMicros >= THINK_MICROS_MIN, "clients pause for " + THINK_MICROS_MIN + " microseconds at least");
         require(
-                hitMillis > 0 && hitMillis <= HIT_MILLIS_MAX,
+                faultMillis > 0 && faultMillis <= HIT_MILLIS_MAX,
                 "a fault lasts up to " + HIT_MILLIS_MAX / 1000 + " seconds");
     }
 
@@ -40,7 +40,7 @@ record RaftPlan(
     }
 
     /// Returns how long clients of other nodes may wait, or 0 for no limit.
-    long waitMillisMax(Hit hit, Protocol protocol) {
+    long waitMillisMax(NodeFault hit, Protocol protocol) {
         return switch (hit.silence()) {
             case ENDED -> protocol == Protocol.PAXOS ? paxosMillis : endedMillis;
             case SILENT -> protocol == Protocol.PAXOS ? paxosMillis : silentMillis;

@@ -54,7 +54,7 @@ record RaftReport(List<Stage> stages, List<StageResult> results) {
                 "wait s",
                 "later s",
                 "served s"));
-        for (Hit hit : Hit.values()) {
+        for (NodeFault hit : NodeFault.values()) {
             for (Protocol protocol : Protocol.values()) {
                 List<StageResult> same = results.stream()
                         .filter(result -> result.stage().hit() == hit && result.protocol() == protocol)
@@ -82,8 +82,8 @@ record RaftReport(List<Stage> stages, List<StageResult> results) {
         return lines;
     }
 
-    private static String line(Hit hit, List<StageResult> same) {
-        boolean isAnybodySpared = hit.silence() != Hit.Silence.EVERYWHERE;
+    private static String line(NodeFault hit, List<StageResult> same) {
+        boolean isAnybodySpared = hit.silence() != NodeFault.Symptom.EVERYWHERE;
         return String.format(
                 Locale.ROOT,
                 "%-12s %-8s %5d %9d %8d %8d %5d %6d %10d %7s %8s %9s",

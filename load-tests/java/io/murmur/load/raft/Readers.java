@@ -14,12 +14,12 @@ final class Readers {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Fleet fleet;
-    private final long patienceMillis;
+    private final long timeoutMillis;
 
-    /// @param patienceMillis the total timeout for all commands through one node
-    Readers(Fleet fleet, long patienceMillis) {
+    /// @param timeoutMillis the total timeout for all commands through one node
+    Readers(Fleet fleet, long timeoutMillis) {
         this.fleet = fleet;
-        this.patienceMillis = patienceMillis;
+        this.timeoutMillis = timeoutMillis;
     }
 
     /// Waits until each node serves writes in all namespaces.
@@ -46,7 +46,7 @@ final class Readers {
             if (client.waits().size() < reads.size()) {
                 stage.faults()
                         .add(reads.size() - client.waits().size() + " of " + reads.size()
-                                + " reads were not answered within " + patienceMillis + " ms afterwards: "
+                                + " reads were not answered within " + timeoutMillis + " ms afterwards: "
                                 + client.errors());
             }
         }
@@ -67,9 +67,9 @@ final class Readers {
     }
 
     private void carryOut(List<Step> steps, RecordingClient client) {
-        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         for (Step step : steps) {
-            while (!client.carryOut(step) && System.nanoTime() < limitNanos) {
+            while (!client.execute(step) && System.nanoTime() < limitNanos) {
                 LockSupport.parkNanos(RETRY_NANOS);
             }
         }

@@ -37,11 +37,11 @@ final class RecordingClient implements AutoCloseable {
     private @Nullable RespClient connection;
     private long waitingSinceNanos;
     private boolean isWaiting;
-    private @Nullable Repeated repeated;
+    private @Nullable PendingRetry pendingRetry;
     private int ids;
 
     /// A command that was sent with an operation id, and has no reply yet.
-    private record Repeated(Step step, String id, long sentNanos) {}
+    private record PendingRetry(Step step, String id, long sentNanos) {}
 
     RecordingClient(String name, int node, InetSocketAddress address) {
         this.name = name;
@@ -70,8 +70,8 @@ final class RecordingClient implements AutoCloseable {
     /// Executes a step, or retries an earlier step that got no reply.
     ///
     /// @return whether the step was served. A transaction that was aborted by a watched key counts as served
-    boolean carryOut(Step next) {
-        Step step = repeated == null ? next : repeated.step();
+    boolean execute(Step next) {
+        Step step = pendingRetry == null ? next : pendingRetry.step();
         if (!isWaiting) {
             isWaiting = true;
             waitingSinceNanos = System.nanoTime();
@@ -104,7 +104,7 @@ final class RecordingClient implements AutoCloseable {
         Reply before = ask(new Step(step.family(), null, false, List.of(List.of("GET", key))));
         Reply reply = ask(step);
         if (isServed(before)
-                && reply instanceof Reply.Listing(var answers)
+                && reply instanceof Reply.Array(var answers)
                 && !answers.getFirst().equals(before)) {
             faults.add("a transaction of " + name + " was executed, although " + key + " had changed from "
                     + textOf(before) + " to " + textOf(answers.getFirst()) + " since WATCH");
@@ -117,13 +117,13 @@ final class RecordingClient implements AutoCloseable {
     }
 
     private Reply askOnce(Step step) throws IOException {
-        Repeated current = repeated == null ? new Repeated(step, name + "-" + ++ids, System.nanoTime()) : repeated;
-        repeated = current;
+        PendingRetry current = pendingRetry == null ? new PendingRetry(step, name + "-" + ++ids, System.nanoTime()) : pendingRetry;
+        pendingRetry = current;
         List<String> command = new ArrayList<>(List.of("KV.ONCE", current.id()));
         command.addAll(step.commands().getFirst());
         Reply reply = exchange(false, List.of(command));
         if (isServed(reply)) {
-            recordRepeated(current, new Outcome.Answered(System.nanoTime(), reply));
+            recordRetried(current, new Outcome.Answered(System.nanoTime(), reply));
         } else if (reply instanceof Reply.Failure failure) {
             // An earlier attempt may have been executed, whatever the reply to this attempt says.
             errors.merge(failure.code(), 1, Integer::sum);
@@ -131,10 +131,10 @@ final class RecordingClient implements AutoCloseable {
         return reply;
     }
 
-    private void recordRepeated(Repeated done, Outcome outcome) {
+    private void recordRetried(PendingRetry done, Outcome outcome) {
         history.add(new Recorded(
                 done.step().family(), new Operation(name, done.step().requests(), false, done.sentNanos(), outcome)));
-        repeated = null;
+        pendingRetry = null;
     }
 
     /// Sends the commands of a step and records them.
@@ -159,7 +159,7 @@ final class RecordingClient implements AutoCloseable {
 
     /// Derives the outcome of an operation from its reply.
     static Outcome outcomeOf(Reply reply, boolean isWatching, long nanos) {
-        boolean hasWatchedKeyChanged = isWatching && (reply.equals(Replies.NO_LISTING) || reply.equals(Replies.NULL));
+        boolean hasWatchedKeyChanged = isWatching && (reply.equals(Replies.NULL_ARRAY) || reply.equals(Replies.NULL));
         if (isUnknown(reply)) {
             return new Outcome.Unanswered();
         }
@@ -178,7 +178,7 @@ final class RecordingClient implements AutoCloseable {
     /// replies, which the checker verifies.
     private static boolean isRefusal(Reply reply) {
         return reply instanceof Reply.Failure failure
-                && (failure.code().equals(ABORTED) || new RespClient.RefusedException(failure.code()).isFinal());
+                && (failure.code().equals(ABORTED) || new RespClient.RefusedException(failure.code()).isNotExecuted());
     }
 
     private RespClient connect() throws IOException {
@@ -212,8 +212,8 @@ final class RecordingClient implements AutoCloseable {
         if (isWaiting) {
             endWait();
         }
-        if (repeated != null) {
-            recordRepeated(repeated, new Outcome.Unanswered());
+        if (pendingRetry != null) {
+            recordRetried(pendingRetry, new Outcome.Unanswered());
         }
         close();
     }

@@ -48,7 +48,7 @@ final class RecordingClients implements AutoCloseable {
 
     private void work(RecordingClient client, RandomSteps steps, SplittableRandom random, int thinkMicros) {
         for (int i = 0; i < STEPS_MAX && running; i++) {
-            boolean isServed = client.carryOut(steps.next());
+            boolean isServed = client.execute(steps.next());
             LockSupport.parkNanos(
                     isServed ? TimeUnit.MICROSECONDS.toNanos(random.nextInt(2 * thinkMicros)) : RETRY_NANOS);
         }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// @param faults one message for each problem that the history does not show
 record Stage(
         int number,
-        Hit hit,
+        NodeFault hit,
         Set<Integer> nodes,
         long fromNanos,
         long healNanos,
@@ -41,6 +41,6 @@ record Stage(
     String name() {
         String nodesHit = nodes.stream().sorted().map(String::valueOf).collect(Collectors.joining("-"));
         return (number < 10 ? "0" : "") + number + "-" + hit.shownName()
-                + (hit == Hit.ALL_KILLED ? "" : "-" + nodesHit);
+                + (hit == NodeFault.ALL_KILLED ? "" : "-" + nodesHit);
     }
 }

@@ -2,7 +2,7 @@
 /// (`load-tests/run raft-faults`). All operations must be linearizable, no acknowledged write may be lost, no write
 /// may be applied twice, and clients of other nodes may wait only briefly.
 ///
-/// Start reading at [RaftFaults]. [RaftDrill] injects one [Hit] after another, while [RecordingClient]s send
+/// Start reading at [RaftFaults]. [RaftDrill] injects one [NodeFault] after another, while [RecordingClient]s send
 /// [RandomSteps] and record their history. [StageResult] checks the history with
 /// [io.murmur.linear.LinearizabilityChecker].
 @NullMarked

@@ -106,7 +106,7 @@ public final class All implements Callable<Integer> {
         Plan plan = plan();
         try (Stores stores = new Stores(targets, murmur, data);
                 MemoryLog memory = new MemoryLog(stores.targets())) {
-            Curves measured = new Course(plan, stores.targets(), System.err::println).run();
+            Curves measured = new CurveRunner(plan, stores.targets(), System.err::println).run();
             Idleness idleness = Idleness.of(stores.targets(), plan.idleSeconds());
             List<Findings.Section> sections = new ArrayList<>(Findings.sections(measured, memory.chart()));
             sections.add(idleness.section());
@@ -114,7 +114,7 @@ public final class All implements Callable<Integer> {
                     "Murmur under load" + (quick ? ", a quick look" : ""),
                     !quick,
                     conditions(plan, stores),
-                    Promise.of(measured, memory, idleness),
+                    PerformanceGoal.of(measured, memory, idleness),
                     sections,
                     List.of(),
                     measured.rounds());

@@ -5,8 +5,8 @@ import java.util.List;
 
 /// The section of the page that presents one curve.
 ///
-/// @param says the text that explains what the curve shows and how to read it
-record Chapter(Curve curve, String title, String says, boolean hasReads, List<Figure> figures) {
+/// @param explanation the text that explains what the curve shows and how to read it
+record Chapter(Curve curve, String title, String explanation, boolean hasReads, List<Figure> figures) {
 
     /// All chapters, in the order of the page.
     static final List<Chapter> ALL = List.of(

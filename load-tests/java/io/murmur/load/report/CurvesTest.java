@@ -47,9 +47,9 @@ final class CurvesTest {
         add(Curve.FLOODS, 1, "murmur", 1_000);
         add(Curve.FLOODS, 4, "murmur", 790);
         assertEquals(0.79, share(), 1e-9);
-        assertFalse(Promise.ofOverload(share()).isKept());
+        assertFalse(PerformanceGoal.ofOverload(share()).isKept());
         add(Curve.FLOODS, 4, "murmur", 830);
-        assertTrue(Promise.ofOverload(share()).isKept());
+        assertTrue(PerformanceGoal.ofOverload(share()).isKept());
     }
 
     @Test

@@ -11,7 +11,7 @@ record Findings(
         String title,
         boolean isResult,
         List<String> conditions,
-        List<Promise> promises,
+        List<PerformanceGoal> promises,
         List<Section> sections,
         List<Drill.Ended> drills,
         List<Curves.Round> rounds) {
@@ -34,7 +34,7 @@ record Findings(
                     .filter(chart -> !chart.lines().isEmpty())
                     .toList();
             if (!charts.isEmpty()) {
-                sections.add(new Section(chapter.title(), chapter.says(), charts, List.of()));
+                sections.add(new Section(chapter.title(), chapter.explanation(), charts, List.of()));
             }
         }
         sections.add(new Section("Memory during the run", """
@@ -52,6 +52,6 @@ record Findings(
 
     boolean isAllKept() {
         return drills.stream().allMatch(drill -> drill.exit() == 0)
-                && (!isResult || promises.stream().allMatch(Promise::isKept));
+                && (!isResult || promises.stream().allMatch(PerformanceGoal::isKept));
     }
 }

@@ -56,7 +56,7 @@ final class PageTest {
                 "Murmur under load",
                 true,
                 List.of(text),
-                List.of(Promise.ofIdleness(0.5)),
+                List.of(PerformanceGoal.ofIdleness(0.5)),
                 Findings.sections(curves, memory),
                 List.of(new Drill.Ended("kill-test", 0, "kept", text)),
                 curves.rounds());

@@ -14,17 +14,17 @@ import java.util.function.IntFunction;
 /// @param groups returns, for a number of nodes, the groups that cannot reach each other. There is only one group
 ///     unless the network is completely partitioned
 /// @param sparesVictim whether the last node must keep serving during the fault, like the other nodes
-/// @param course the steps that inject and heal the fault
+/// @param steps the steps that inject and heal the fault
 public record Fault(
         String name,
         String what,
         int nodesMin,
         IntFunction<List<Set<Integer>>> groups,
         boolean sparesVictim,
-        Course course) {
+        Steps steps) {
 
     /// The steps of a fault.
-    public interface Course {
+    public interface Steps {
 
         void begin(Scene scene) throws IOException;
 

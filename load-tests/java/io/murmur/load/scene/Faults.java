@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 public final class Faults {
 
     /// A change to the nodes' network, processes, clocks or disks.
-    private interface Deed {
+    private interface Action {
         void to(Scene scene) throws IOException;
     }
 
@@ -26,7 +26,7 @@ public final class Faults {
 
     private static final String FULL_DISK = "full-disk";
 
-    private static final Deed HEAL = scene -> scene.network().heal();
+    private static final Action HEAL = scene -> scene.network().heal();
 
     /// All faults, in the order in which they are run.
     public static final List<Fault> ALL = List.of(
@@ -164,7 +164,7 @@ public final class Faults {
         return IntStream.range(from, to).boxed().collect(Collectors.toSet());
     }
 
-    private static Fault.Course cut(IntFunction<List<Set<Integer>>> groups) {
+    private static Fault.Steps cut(IntFunction<List<Set<Integer>>> groups) {
         return course(
                 scene -> scene.network().divide(groups.apply(scene.network().nodes())), HEAL);
     }
@@ -203,8 +203,8 @@ public final class Faults {
         start(scene);
     }
 
-    private static Fault.Course course(Deed begin, Deed end) {
-        return new Fault.Course() {
+    private static Fault.Steps course(Action begin, Action end) {
+        return new Fault.Steps() {
             @Override
             public void begin(Scene scene) throws IOException {
                 begin.to(scene);
@@ -217,7 +217,7 @@ public final class Faults {
         };
     }
 
-    private static final class Flapping implements Fault.Course {
+    private static final class Flapping implements Fault.Steps {
 
         @Override
         public void begin(Scene scene) throws IOException {

@@ -90,7 +90,7 @@ public final class BothSides implements AutoCloseable {
         try {
             isAcknowledged = "OK".equals(caller.call("SET", key, value));
         } catch (RespClient.RefusedException e) {
-            if (e.isFinal()) {
+            if (e.isNotExecuted()) {
                 return null;
             }
         } catch (IOException e) {

@@ -78,7 +78,7 @@ public final class Increments implements AutoCloseable {
             return caller.call("INCR", key) == null ? new Sent(0, 1) : new Sent(1, 0);
         } catch (RespClient.RefusedException e) {
             errors.merge(e.code(), 1, Integer::sum);
-            return new Sent(0, e.isFinal() ? 0 : 1);
+            return new Sent(0, e.isNotExecuted() ? 0 : 1);
         } catch (IOException e) {
             errors.merge("no answer", 1, Integer::sum);
             // The increment may have taken effect, although no reply arrived.

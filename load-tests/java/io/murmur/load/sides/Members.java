@@ -32,7 +32,7 @@ public final class Members implements AutoCloseable {
     private static final int REMOVED_EACH = 3;
 
     /// The known state of one member.
-    private enum Fate {
+    private enum State {
         ADDED,
         REMOVED,
         UNKNOWN,
@@ -44,7 +44,7 @@ public final class Members implements AutoCloseable {
     private final String passive;
     private final String majority;
     private final int timeoutMillis;
-    private final Map<String, Map<String, Fate>> fates = new ConcurrentSkipListMap<>();
+    private final Map<String, Map<String, State>> fates = new ConcurrentSkipListMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile boolean running = true;
 
@@ -81,30 +81,30 @@ public final class Members implements AutoCloseable {
     private void turn(Caller caller, int node, int number) {
         String member = node + "-" + number;
         String old = node + "-" + (number - TURNS_UNTIL_REMOVAL);
-        change(caller, "SADD", one, member, Fate.ADDED);
-        change(caller, "SADD", passive, member, Fate.ADDED);
-        change(caller, "SADD", majority, member, Fate.ADDED);
-        if (number % REMOVED_EACH == 0 && of(majority).get(old) == Fate.ADDED) {
-            change(caller, "SREM", majority, old, Fate.REMOVED);
+        change(caller, "SADD", one, member, State.ADDED);
+        change(caller, "SADD", passive, member, State.ADDED);
+        change(caller, "SADD", majority, member, State.ADDED);
+        if (number % REMOVED_EACH == 0 && of(majority).get(old) == State.ADDED) {
+            change(caller, "SREM", majority, old, State.REMOVED);
         }
     }
 
-    private Map<String, Fate> of(String key) {
+    private Map<String, State> of(String key) {
         return fates.computeIfAbsent(key, _ -> new ConcurrentSkipListMap<>());
     }
 
-    private void change(Caller caller, String command, String key, String member, Fate then) {
-        Fate before = of(key).getOrDefault(member, Fate.NEVER);
-        of(key).put(member, Fate.UNKNOWN);
+    private void change(Caller caller, String command, String key, String member, State then) {
+        State before = of(key).getOrDefault(member, State.NEVER);
+        of(key).put(member, State.UNKNOWN);
         try {
             if (caller.call(command, key, member) != null) {
                 of(key).put(member, then);
             }
         } catch (RespClient.RefusedException e) {
-            of(key).put(member, e.isFinal() ? before : Fate.UNKNOWN);
+            of(key).put(member, e.isNotExecuted() ? before : State.UNKNOWN);
         } catch (IOException e) {
             // The change may have taken effect, although no reply arrived.
-            of(key).put(member, Fate.UNKNOWN);
+            of(key).put(member, State.UNKNOWN);
         }
     }
 
@@ -120,10 +120,10 @@ public final class Members implements AutoCloseable {
         List<String> faults = new ArrayList<>();
         Set<String> shown = new TreeSet<>(Arrays.asList((listing == null ? "" : listing).split("\\s+")));
         of(key).forEach((member, fate) -> {
-            boolean isWrong = shown.contains(member) ? fate == Fate.REMOVED || fate == Fate.NEVER : fate == Fate.ADDED;
+            boolean isWrong = shown.contains(member) ? fate == State.REMOVED || fate == State.NEVER : fate == State.ADDED;
             if (isWrong) {
                 faults.add(
-                        (fate == Fate.ADDED ? "lost: " : "came back: ") + member + " of " + key + " on node " + node);
+                        (fate == State.ADDED ? "lost: " : "came back: ") + member + " of " + key + " on node " + node);
             }
         });
         return faults;

@@ -21,8 +21,8 @@ public final class Siblings {
 
     /// Reads every key through one node, and retries each read until it succeeds or times out. The result omits
     /// keys whose read timed out.
-    public static Map<String, Set<String>> read(InetSocketAddress address, List<String> keys, long patienceMillis) {
-        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+    public static Map<String, Set<String>> read(InetSocketAddress address, List<String> keys, long timeoutMillis) {
+        long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         Map<String, Set<String>> found = new HashMap<>();
         try (Caller caller = new Caller(address, TIMEOUT_MILLIS)) {
             for (String key : keys) {

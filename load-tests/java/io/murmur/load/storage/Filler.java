@@ -45,7 +45,7 @@ final class Filler {
                 failed -> Runtime.getRuntime().halt(3));
         this.dataDirectory = switch (opening) {
             case Opening.Opened opened -> opened.dataDirectory();
-            case Opening.Refused refused -> throw new IOException(refused.sentence());
+            case Opening.Refused refused -> throw new IOException(refused.message());
         };
         long replayed = 0;
         for (int number = 0; number < LANES; number++) {

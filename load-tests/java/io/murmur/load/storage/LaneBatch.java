@@ -24,7 +24,7 @@ record LaneBatch(List<RowChange> rows) implements StorableEvent {
     }
 
     private static Recorded recorded(RowChange row) {
-        var dots = row.dotsNew();
+        var dots = row.addedDots();
         var operations = row.after().siblings().stream()
                 .map(sibling -> sibling.operation())
                 .toList();
@@ -41,8 +41,8 @@ record LaneBatch(List<RowChange> rows) implements StorableEvent {
                     row.key(),
                     row.after().encoded(),
                     IndexRow.of(row.after()).encode());
-            row.dotsNew().forEach(dot -> writer.putDot(row.partition(), dot, row.key()));
-            row.dotsGone().forEach(dot -> writer.deleteDot(row.partition(), dot));
+            row.addedDots().forEach(dot -> writer.putDot(row.partition(), dot, row.key()));
+            row.removedDots().forEach(dot -> writer.deleteDot(row.partition(), dot));
         }
     }
 

@@ -79,7 +79,7 @@ public final class StorageLoad implements Callable<Integer> {
             return 0;
         }
         fill();
-        long acknowledged = goOnUntilKilled();
+        long acknowledged = writeUntilKilled();
         openAgain(acknowledged);
         broken.forEach(System.out::println);
         return broken.isEmpty() ? 0 : 1;
@@ -127,7 +127,7 @@ public final class StorageLoad implements Callable<Integer> {
     /// Continues writing, and kills the writing process.
     ///
     /// @return the number of writes that were acknowledged before the kill
-    private long goOnUntilKilled() throws IOException, InterruptedException {
+    private long writeUntilKilled() throws IOException, InterruptedException {
         long acknowledged = (long) (overwrites + 1) * keys;
         long first = acknowledged;
         try (Child child = child("go-on", acknowledged)) {
@@ -172,9 +172,9 @@ public final class StorageLoad implements Callable<Integer> {
         }
     }
 
-    private void judge(boolean kept, String sentence) {
+    private void judge(boolean kept, String message) {
         if (!kept) {
-            broken.add("NOT KEPT: " + sentence);
+            broken.add("NOT KEPT: " + message);
         }
     }
 }

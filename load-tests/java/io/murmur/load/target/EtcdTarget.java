@@ -127,9 +127,9 @@ public final class EtcdTarget implements Target {
         for (int node = 0; node < NODES; node++) {
             Gauges gauges = Gauges.of("127.0.0.1:" + ports.get(node));
             all = all.plus(new ClusterEffort(
-                    gauges.sumIfTold("etcd_disk_wal_fsync_duration_seconds_count"),
+                    gauges.sumIfPresent("etcd_disk_wal_fsync_duration_seconds_count"),
                     Double.NaN,
-                    gauges.sumIfTold("etcd_network_peer_sent_bytes_total")));
+                    gauges.sumIfPresent("etcd_network_peer_sent_bytes_total")));
         }
         return all;
     }

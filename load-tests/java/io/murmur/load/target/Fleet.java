@@ -25,7 +25,7 @@ public interface Fleet extends AutoCloseable {
     void kill(int node);
 
     /// Returns the end of a node's output, for a failure report.
-    String lastWords(int node) throws IOException;
+    String logTail(int node) throws IOException;
 
     /// Stops all nodes.
     @Override

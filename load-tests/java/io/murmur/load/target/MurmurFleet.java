@@ -28,7 +28,7 @@ public final class MurmurFleet implements Fleet {
                     + " -XX:ArchiveRelocationMode=0");
 
     /// The number of replicas of a key (N).
-    private static final int COPIES = 3;
+    private static final int REPLICAS = 3;
 
     private final List<Path> programs;
     private final Path folder;
@@ -82,7 +82,7 @@ public final class MurmurFleet implements Fleet {
                                 site.port(node, Site.HTTP),
                                 site.port(node, Site.INTERNAL),
                                 members,
-                                COPIES)
+                                REPLICAS)
                 // The networks that a load test creates are private, so no other host can reach these nodes.
                 + (site.host(node).startsWith("127.") ? "" : "murmur.access.dangerously-open-to-the-network = true\n")
                 + settings;
@@ -200,9 +200,9 @@ public final class MurmurFleet implements Fleet {
     }
 
     @Override
-    public String lastWords(int node) throws IOException {
+    public String logTail(int node) throws IOException {
         ServerProcess process = processes.get(node);
-        return process == null ? "never started" : process.lastWords();
+        return process == null ? "never started" : process.logTail();
     }
 
     @Override

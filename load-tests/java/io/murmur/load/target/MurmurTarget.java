@@ -28,12 +28,12 @@ public final class MurmurTarget implements Target {
 
     private final String name;
     private final MurmurFleet fleet;
-    private final Function<RespCodec, Codec> way;
+    private final Function<RespCodec, Codec> codecWrapper;
 
     /// The leader of each slot, if clients send each key directly to its leader. Otherwise the array is empty.
     private int[] leaders = {};
 
-    private final Map<InetSocketAddress, long[]> ledKeys = new HashMap<>();
+    private final Map<InetSocketAddress, long[]> keysByLeader = new HashMap<>();
 
     /// Starts the nodes under the name `murmur`, which stands for the current build.
     public MurmurTarget(MurmurFleet fleet) throws IOException {
@@ -47,12 +47,12 @@ public final class MurmurTarget implements Target {
         this(name, fleet, codec -> codec);
     }
 
-    /// Starts all nodes, for clients whose codec is wrapped by `way`, for example in
+    /// Starts all nodes, for clients whose codec is wrapped by `codecWrapper`, for example in
     /// [io.murmur.load.codec.Encrypted].
-    public MurmurTarget(String name, MurmurFleet fleet, Function<RespCodec, Codec> way) throws IOException {
+    public MurmurTarget(String name, MurmurFleet fleet, Function<RespCodec, Codec> codecWrapper) throws IOException {
         this.name = name;
         this.fleet = fleet;
-        this.way = way;
+        this.codecWrapper = codecWrapper;
         for (int node = 0; node < fleet.size(); node++) {
             fleet.start(node);
         }
@@ -94,7 +94,7 @@ public final class MurmurTarget implements Target {
         Codec codec = fillingCodec(address, space);
         return leaders.length == 0
                 ? codec
-                : new SomeKeys(codec, ledKeys.computeIfAbsent(address, _ -> keysLedAt(address, space)));
+                : new SomeKeys(codec, keysByLeader.computeIfAbsent(address, _ -> keysLedAt(address, space)));
     }
 
     private long[] keysLedAt(InetSocketAddress address, KeySpace space) {
@@ -106,7 +106,7 @@ public final class MurmurTarget implements Target {
 
     @Override
     public Codec fillingCodec(InetSocketAddress address, KeySpace space) {
-        return way.apply(new RespCodec(space, 0, 0));
+        return codecWrapper.apply(new RespCodec(space, 0, 0));
     }
 
     @Override
@@ -120,9 +120,9 @@ public final class MurmurTarget implements Target {
         for (int node = 0; node < fleet.size(); node++) {
             Gauges gauges = Gauges.of(fleet.httpServer(node));
             all = all.plus(new ClusterEffort(
-                    gauges.sumIfTold("murmur_storage_syncs_total"),
-                    gauges.sumIfTold("murmur_frames_sent_total"),
-                    gauges.sumIfTold("murmur_frames_sent_bytes_total")));
+                    gauges.sumIfPresent("murmur_storage_syncs_total"),
+                    gauges.sumIfPresent("murmur_frames_sent_total"),
+                    gauges.sumIfPresent("murmur_frames_sent_bytes_total")));
         }
         return all;
     }

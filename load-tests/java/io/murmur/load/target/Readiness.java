@@ -36,7 +36,7 @@ public final class Readiness {
         StringBuilder words = new StringBuilder("not ready: " + what + " (" + reason + ")");
         for (ServerProcess process : processes) {
             words.append(process.isAlive() ? "\n--- runs: " : "\n--- has ended: ")
-                    .append(process.lastWords());
+                    .append(process.logTail());
         }
         throw new IOException(words.toString());
     }

@@ -38,7 +38,7 @@ public final class RespClient implements AutoCloseable {
         }
 
         /// Returns true if the command was certainly not executed, and false if its outcome is unknown.
-        public boolean isFinal() {
+        public boolean isNotExecuted() {
             String text = String.valueOf(getMessage());
             return NOT_EXECUTED.stream().anyMatch(text::startsWith);
         }
@@ -122,7 +122,7 @@ public final class RespClient implements AutoCloseable {
         return switch (reply) {
             case Reply.Failure(var code, var sentence) ->
                 throw new RefusedException(sentence.isEmpty() ? code : code + " " + sentence);
-            case Reply.Listing(var elements) -> {
+            case Reply.Array(var elements) -> {
                 StringJoiner lines = new StringJoiner("\n");
                 for (Reply element : elements) {
                     lines.add(String.valueOf(textOf(element)));
@@ -130,10 +130,10 @@ public final class RespClient implements AutoCloseable {
                 yield lines.toString();
             }
             case Reply.Simple(var text) -> text;
-            case Reply.Whole(var value) -> Long.toString(value);
+            case Reply.Int(var value) -> Long.toString(value);
             case Reply.Bulk bulk -> bulk.toString();
-            case Reply.Null _, Reply.NoListing _ -> null;
-            case Reply.Real _, Reply.Truth _, Reply.Verbatim _, Reply.Unordered _, Reply.Pairs _ ->
+            case Reply.Null _, Reply.NullArray _ -> null;
+            case Reply.Real _, Reply.Bool _, Reply.Verbatim _, Reply.Set _, Reply.Map _ ->
                 throw new IllegalStateException("RESP2 has no such reply: " + reply);
         };
     }
@@ -158,13 +158,13 @@ public final class RespClient implements AutoCloseable {
 
     private Reply listing(int count) throws IOException {
         if (count < 0) {
-            return Replies.NO_LISTING;
+            return Replies.NULL_ARRAY;
         }
         List<Reply> elements = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             elements.add(answer());
         }
-        return new Reply.Listing(elements);
+        return new Reply.Array(elements);
     }
 
     private Reply bulk(int bytes) throws IOException {

@@ -45,7 +45,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /// Returns the end of the process's output.
-    public String lastWords() throws IOException {
+    public String logTail() throws IOException {
         String text = Files.exists(log) ? Files.readString(log) : "";
         return text.substring(Math.max(0, text.length() - LOG_CHARACTERS));
     }

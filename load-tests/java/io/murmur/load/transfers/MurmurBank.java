@@ -69,7 +69,7 @@ record MurmurBank(String name, Target store, List<InetSocketAddress> addresses) 
             try (RespClient client = new RespClient(addresses.getFirst(), TIMEOUT_MILLIS)) {
                 return String.valueOf(client.call(words));
             } catch (RespClient.RefusedException refused) {
-                if (!refused.isFinal() || attempt == ATTEMPTS) {
+                if (!refused.isNotExecuted() || attempt == ATTEMPTS) {
                     throw refused;
                 }
                 System.err.println(name + ": " + words[0] + " is retried after " + refused.getMessage());

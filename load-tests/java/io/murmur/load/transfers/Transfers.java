@@ -106,7 +106,7 @@ public final class Transfers implements Callable<Integer> {
             if (profile) {
                 lines.add(profile(banks, data.resolve("profiles")));
             }
-            options.tell(lines);
+            options.writeReport(lines);
             return passes ? 0 : 1;
         }
     }

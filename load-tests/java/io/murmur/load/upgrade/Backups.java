@@ -2,7 +2,7 @@ package io.murmur.load.upgrade;
 
 import io.murmur.load.drill.Findings;
 import io.murmur.load.drill.Folders;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import java.io.IOException;
@@ -17,11 +17,11 @@ final class Backups {
     /// The number of marker keys for each prefix. A restored cluster must return all of them.
     private static final int MARKS = 200;
 
-    private final Questions questions;
+    private final AdminClient questions;
     private final MurmurFleet fleet;
     private final Findings findings;
 
-    Backups(Questions questions, Findings findings) {
+    Backups(AdminClient questions, Findings findings) {
         this.questions = questions;
         this.fleet = questions.nodes();
         this.findings = findings;

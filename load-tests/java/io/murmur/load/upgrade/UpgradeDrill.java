@@ -3,7 +3,7 @@ package io.murmur.load.upgrade;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.load.drill.Clients;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.history.Event;
 import io.murmur.load.history.Load;
 import io.murmur.load.history.Readback;
@@ -61,7 +61,7 @@ final class UpgradeDrill {
     private static final String[] SELECT = {"SELECT", "1"};
 
     private final MurmurFleet fleet;
-    private final Questions questions;
+    private final AdminClient questions;
     private final Path released;
     private final Plan plan;
     private final Consumer<String> progress;
@@ -75,14 +75,14 @@ final class UpgradeDrill {
     private final AtomicLong values = new AtomicLong();
 
     /// The work in the middle of a stage.
-    private interface Course {
+    private interface Work {
         void run() throws IOException;
     }
 
     /// @param fleet the nodes of the released version, which must not be started yet
     /// @param questions the access to the nodes, through the start script of this build
     /// @param released the start script of the released version
-    UpgradeDrill(MurmurFleet fleet, Questions questions, Path released, Plan plan, Consumer<String> progress) {
+    UpgradeDrill(MurmurFleet fleet, AdminClient questions, Path released, Plan plan, Consumer<String> progress) {
         this.fleet = fleet;
         this.questions = questions;
         this.plan = plan;
@@ -127,7 +127,7 @@ final class UpgradeDrill {
     }
 
     /// Runs one stage under load, and then compares all replicas.
-    private void stage(String name, Course course) throws IOException {
+    private void stage(String name, Work work) throws IOException {
         progress.accept(name);
         Clients clients = clients(true);
         Traffic traffic = new Traffic(clients, plan.load(), name.replace(' ', '-'), values);
@@ -141,7 +141,7 @@ final class UpgradeDrill {
             }
             Pause.millis(plan.steadyMillis());
             long fromNanos = System.nanoTime();
-            course.run();
+            work.run();
             Pause.millis(plan.steadyMillis());
             Service service = new Service(name, List.of(), fromNanos, System.nanoTime());
             events = traffic.stop();
@@ -232,7 +232,7 @@ final class UpgradeDrill {
     /// Starts a copy of a running node, and sends it requests that a single node can decide. The copy must
     /// acknowledge none of them, and may exit.
     private void askCopy(MurmurFleet copy, int node) throws IOException {
-        Questions asked = new Questions(
+        AdminClient asked = new AdminClient(
                 copy, questions.program(), questions.plainPorts(), questions.login(), questions.limitMillis());
         copy.start(node);
         asked.await(

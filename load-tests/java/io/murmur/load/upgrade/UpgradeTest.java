@@ -3,7 +3,7 @@ package io.murmur.load.upgrade;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.Questions;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.history.Load;
 import io.murmur.load.sides.BothSides;
 import io.murmur.load.target.MurmurFleet;
@@ -96,11 +96,11 @@ public final class UpgradeTest implements Callable<Integer> {
                 fleet.configure(node, "murmur.ports.single = " + plainPorts.get(node) + "\n");
             }
             List<String> login = List.of("AUTH", "default", PASSWORD);
-            Questions questions = new Questions(fleet, options.program(), plainPorts, login, millis(readySeconds));
+            AdminClient questions = new AdminClient(fleet, options.program(), plainPorts, login, millis(readySeconds));
             findings = new UpgradeDrill(fleet, questions, release.program(), plan, System.err::println).run();
         }
         lines.addAll(findings.report());
-        options.tell(lines);
+        options.writeReport(lines);
         return findings.allKept() ? 0 : 1;
     }
 

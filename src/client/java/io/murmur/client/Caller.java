@@ -113,17 +113,17 @@ final class Caller {
     /// Starts a call as soon as the [Limits] allow it. This may block, so it must not run on the network thread.
     private Call start(Request request, long deadlineNanos, @Nullable Identity earlier, Consumer<Outcome> completion) {
         boolean blocks = !request.isTransaction() && request.command().mayBlock();
-        boolean needsLane = request.lane() == Request.ANY_LANE && (blocks || request.isTransaction());
-        int lane = needsLane ? limits.takeLane(deadlineNanos) : request.lane();
+        boolean needsExclusive = request.connectionId() == Request.ANY_CONNECTION && (blocks || request.isTransaction());
+        int connectionId = needsExclusive ? limits.acquireConnection(deadlineNanos) : request.connectionId();
         // A call on an exclusive connection needs no further permit, because those connections are limited too.
-        boolean hasRoom = needsLane ? lane != Request.ANY_LANE : limits.reserve(deadlineNanos);
+        boolean isAdmitted = needsExclusive ? connectionId != Request.ANY_CONNECTION : limits.reserve(deadlineNanos);
         Call call = callOf(
-                request.inLane(lane),
+                request.onConnection(connectionId),
                 deadlineNanos + (blocks ? BlockingTime.nanosOf(request.command()) : 0),
                 outcome -> {
-                    if (hasRoom && needsLane) {
-                        limits.releaseLane(lane);
-                    } else if (hasRoom) {
+                    if (isAdmitted && needsExclusive) {
+                        limits.releaseConnection(connectionId);
+                    } else if (isAdmitted) {
                         limits.release();
                     }
                     completion.accept(outcome);
@@ -131,10 +131,10 @@ final class Caller {
         if (earlier != null) {
             call.continuing(earlier);
         }
-        if (hasRoom) {
+        if (isAdmitted) {
             loop.submit(call);
         } else {
-            call.refuse(Limits.noRoom());
+            call.refuse(Limits.rejectionReason());
         }
         return call;
     }
@@ -148,7 +148,7 @@ final class Caller {
         long startNanos = System.nanoTime();
         Object ticket = cache.before(request);
         return new Call(request, deadlineNanos, outcome -> {
-            Connection source = ticket == null ? null : loop.answering();
+            Connection source = ticket == null ? null : loop.replyingConnection();
             cache.after(request, ticket, outcome, source == null ? null : source::isTrustedAt);
             meters.ended(outcome, System.nanoTime() - startNanos);
             completion.accept(outcome);
@@ -195,23 +195,23 @@ final class Caller {
     }
 
     private MurmurException failureOf(Request request, Outcome outcome, long lastRetryNanos) {
-        String what =
+        String operation =
                 request.isTransaction() ? "the transaction" : request.command().name();
         String code = outcome.reply().errorCode();
         if (outcome.kind() == Outcome.Kind.NOT_EXECUTED) {
-            return new NotExecutedException(what, outcome.reason(), code);
+            return new NotExecutedException(operation, outcome.reason(), code);
         }
         Identity identity = outcome.retry();
         // No retry is offered in a session, whose token would miss the write, or for a lock, which would not be
         // renewed.
-        if (identity == null || request.session() != null || what.equals("KV.LOCK")) {
-            return new OutcomeUnknownException(what, outcome.reason(), code, null);
+        if (identity == null || request.session() != null || operation.equals("KV.LOCK")) {
+            return new OutcomeUnknownException(operation, outcome.reason(), code, null);
         }
-        return new OutcomeUnknownException(what, outcome.reason(), code, () -> {
+        return new OutcomeUnknownException(operation, outcome.reason(), code, () -> {
             if (System.nanoTime() - lastRetryNanos > 0) {
-                throw new OutcomeUnknownException(what, "it is too late to retry it safely", code, null);
+                throw new OutcomeUnknownException(operation, "it is too late to retry it safely", code, null);
             }
-            Outcome next = await(request.inLane(Request.ANY_LANE), deadline(), identity);
+            Outcome next = await(request.onConnection(Request.ANY_CONNECTION), deadline(), identity);
             if (next.kind() != Outcome.Kind.ANSWERED) {
                 throw failureOf(request, next, lastRetryNanos);
             }

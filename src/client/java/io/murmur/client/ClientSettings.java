@@ -97,10 +97,10 @@ public final class ClientSettings {
         return time;
     }
 
-    private static int within(String name, int number, int least, int most) {
-        if (number < least || number > most) {
+    private static int within(String name, int number, int min, int max) {
+        if (number < min || number > max) {
             throw new IllegalArgumentException(name + " must be "
-                    + (number < least ? "at least " + least : "at most " + most) + ", not " + number);
+                    + (number < min ? "at least " + min : "at most " + max) + ", not " + number);
         }
         return number;
     }

@@ -12,18 +12,18 @@ import java.util.concurrent.TimeUnit;
 final class Limits {
     /// The maximum number of exclusive connection ids in use. There is a limit because each id needs its own
     /// socket.
-    private static final int EXCLUSIVE_LANES_MAX = 256;
+    private static final int EXCLUSIVE_CONNECTIONS_MAX = 256;
 
-    private final Semaphore room;
-    private final Semaphore laneRoom = new Semaphore(EXCLUSIVE_LANES_MAX);
-    private final BitSet lanes = new BitSet();
+    private final Semaphore callPermits;
+    private final Semaphore exclusivePermits = new Semaphore(EXCLUSIVE_CONNECTIONS_MAX);
+    private final BitSet exclusiveInUse = new BitSet();
 
     Limits(int callsMax) {
-        this.room = new Semaphore(callsMax);
+        this.callPermits = new Semaphore(callsMax);
     }
 
     /// Returns the reason why the current thread could not get a permit or an exclusive connection.
-    static String noRoom() {
+    static String rejectionReason() {
         return Thread.currentThread().isInterrupted()
                 ? "the thread was interrupted"
                 : "the client has too many calls in flight";
@@ -32,31 +32,31 @@ final class Limits {
     /// Waits for a permit for one call, which must be given back with [#release]. Returns false if the deadline
     /// passes or the thread is interrupted.
     boolean reserve(long deadlineNanos) {
-        return acquire(room, deadlineNanos);
+        return acquire(callPermits, deadlineNanos);
     }
 
     void release() {
-        room.release();
+        callPermits.release();
     }
 
     /// Waits for a free exclusive connection id. It takes the lowest one, whose sockets are most likely to be open
     /// already. Returns [Request#ANY_CONNECTION] if the deadline passes or the thread is interrupted.
-    int takeLane(long deadlineNanos) {
-        if (!acquire(laneRoom, deadlineNanos)) {
-            return Request.ANY_LANE;
+    int acquireConnection(long deadlineNanos) {
+        if (!acquire(exclusivePermits, deadlineNanos)) {
+            return Request.ANY_CONNECTION;
         }
-        synchronized (lanes) {
-            int free = lanes.nextClearBit(0);
-            lanes.set(free);
+        synchronized (exclusiveInUse) {
+            int free = exclusiveInUse.nextClearBit(0);
+            exclusiveInUse.set(free);
             return Link.EXCLUSIVE_FIRST + free;
         }
     }
 
-    void releaseLane(int lane) {
-        synchronized (lanes) {
-            lanes.clear(lane - Link.EXCLUSIVE_FIRST);
+    void releaseConnection(int connectionId) {
+        synchronized (exclusiveInUse) {
+            exclusiveInUse.clear(connectionId - Link.EXCLUSIVE_FIRST);
         }
-        laneRoom.release();
+        exclusivePermits.release();
     }
 
     private static boolean acquire(Semaphore semaphore, long deadlineNanos) {

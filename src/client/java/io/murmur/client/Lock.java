@@ -131,9 +131,9 @@ public final class Lock implements AutoCloseable {
         held.remove(this);
         // This avoids the interruptible call, because an interrupt must not prevent the release of the lock.
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        long patienceNanos = Math.min(caller.timeoutNanos(), lease.toNanos());
+        long timeoutNanos = Math.min(caller.timeoutNanos(), lease.toNanos());
         caller.send(
-                Request.of(Command.of("KV.UNLOCK", key, token)), System.nanoTime() + patienceNanos, outcome::complete);
+                Request.of(Command.of("KV.UNLOCK", key, token)), System.nanoTime() + timeoutNanos, outcome::complete);
         if (outcome.join().kind() != Outcome.Kind.ANSWERED) {
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -62,19 +62,19 @@ public final class MurmurClient implements Commands, AutoCloseable {
                 .thenApply(topology -> true)
                 .completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS)
                 .join()) {
-            String trouble = loop.trouble();
+            String lastFailure = loop.lastFailure();
             String code = Stream.of("WRONGPASS", "NOAUTH", "NOPERM")
-                    .filter(trouble::contains)
+                    .filter(lastFailure::contains)
                     .findFirst()
                     .orElse("");
             // A TLS failure is final only with a single seed, because other seeds may have valid certificates.
             boolean isFinal =
-                    !code.isEmpty() || (settings.seeds.size() == 1 && trouble.contains(Connection.TLS_REFUSED));
+                    !code.isEmpty() || (settings.seeds.size() == 1 && lastFailure.contains(Connection.TLS_REFUSED));
             if (isFinal
                     || System.nanoTime() - deadlineNanos > 0
                     || Thread.currentThread().isInterrupted()) {
                 client.close();
-                throw new NotExecutedException("cannot connect to " + settings.seeds + ": " + trouble, code);
+                throw new NotExecutedException("cannot connect to " + settings.seeds + ": " + lastFailure, code);
             }
         }
         return client;
@@ -112,7 +112,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     public Commands traced(Consumer<Delays> receiver) {
         return words -> {
             Command command = Command.of(words).requireStateless();
-            Request request = new Request(List.of(command), false, Request.ANY_LANE, null, null, true);
+            Request request = new Request(List.of(command), false, Request.ANY_CONNECTION, null, null, true);
             long startNanos = System.nanoTime();
             Outcome outcome = caller.await(request, caller.deadline());
             Reply reply = caller.replyOf(request, outcome);
@@ -207,7 +207,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
 
         @Override
         public void closed(Link link) {
-            if (link.lane() == Link.SUBSCRIPTIONS) {
+            if (link.connectionId() == Link.SUBSCRIPTIONS) {
                 subscriptions.closed(link);
             }
         }

@@ -56,7 +56,7 @@ final class NearCache {
             "ZCOUNT",
             "ZCARD");
 
-    private static final Set<String> OF_ALL_KEYS = Set.of("FLUSHDB", "FLUSHALL", "SWAPDB");
+    private static final Set<String> CHANGE_ALL_KEYS = Set.of("FLUSHDB", "FLUSHALL", "SWAPDB");
     private static final int REPLIES_PER_KEY_MAX = 64;
     /// The estimated memory overhead of the objects that hold one key or one reply.
     private static final int OVERHEAD_BYTES = 200;
@@ -150,7 +150,7 @@ final class NearCache {
             return;
         }
         request.keys().forEach(key -> entries.invalidate(textOf(key)));
-        if (request.commands().stream().anyMatch(command -> OF_ALL_KEYS.contains(command.name()))) {
+        if (request.commands().stream().anyMatch(command -> CHANGE_ALL_KEYS.contains(command.name()))) {
             clear();
         }
     }

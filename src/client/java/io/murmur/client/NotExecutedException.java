@@ -4,8 +4,8 @@ package io.murmur.client;
 public final class NotExecutedException extends MurmurException {
     private static final long serialVersionUID = 1;
 
-    NotExecutedException(String what, String reason, String errorCode) {
-        this(what + " was not executed: " + reason, errorCode);
+    NotExecutedException(String operation, String reason, String errorCode) {
+        this(operation + " was not executed: " + reason, errorCode);
     }
 
     NotExecutedException(String message, String errorCode) {

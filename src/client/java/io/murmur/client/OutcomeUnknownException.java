@@ -11,8 +11,8 @@ public final class OutcomeUnknownException extends MurmurException {
 
     private final transient @Nullable Supplier<Reply> retry;
 
-    OutcomeUnknownException(String what, String reason, String errorCode, @Nullable Supplier<Reply> retry) {
-        super("the outcome of " + what + " is unknown: " + reason, errorCode);
+    OutcomeUnknownException(String operation, String reason, String errorCode, @Nullable Supplier<Reply> retry) {
+        super("the outcome of " + operation + " is unknown: " + reason, errorCode);
         this.retry = retry;
     }
 

@@ -35,7 +35,7 @@ final class Pipeline implements AsyncCommands {
         Request request = Request.of(command);
         CompletableFuture<Reply> result = new CompletableFuture<>();
         if (!caller.limits().reserve(caller.deadline())) {
-            caller.deliver(request, Outcome.refused(Limits.noRoom()), result);
+            caller.deliver(request, Outcome.refused(Limits.rejectionReason()), result);
             return result;
         }
         List<ByteBuffer> keys =
@@ -50,7 +50,7 @@ final class Pipeline implements AsyncCommands {
             caller.deliver(request, outcome, result);
         };
         CompletableFuture<Boolean> earlier = enqueue(keys, known);
-        Consumer<Boolean> go = isKnown -> {
+        Consumer<Boolean> sendOrReject = isKnown -> {
             if (isKnown) {
                 caller.send(
                         request,
@@ -65,7 +65,7 @@ final class Pipeline implements AsyncCommands {
         };
         // Continue on another thread. Otherwise a long queue of commands that all fail would overflow the stack.
         CompletableFuture<Void> unused =
-                earlier.isDone() ? earlier.thenAccept(go) : earlier.thenAcceptAsync(go, caller::runCallback);
+                earlier.isDone() ? earlier.thenAccept(sendOrReject) : earlier.thenAcceptAsync(sendOrReject, caller::runCallback);
         return result;
     }
 

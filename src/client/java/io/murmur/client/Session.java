@@ -26,7 +26,7 @@ public final class Session implements Commands {
     }
 
     private Request requestOf(Command command) {
-        return new Request(List.of(command), false, Request.ANY_LANE, null, token, false);
+        return new Request(List.of(command), false, Request.ANY_CONNECTION, null, token, false);
     }
 
     @Override

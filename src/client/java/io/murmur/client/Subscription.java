@@ -15,17 +15,17 @@ public final class Subscription implements AutoCloseable {
 
     private final Subscriber subscriber;
     private final Executor threads;
-    private final Consumer<Subscription> ending;
+    private final Consumer<Subscription> onClose;
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean isGapQueued = new AtomicBoolean();
     private volatile boolean isClosed;
     /// The last queued delivery. Used only on the network thread.
     private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
 
-    Subscription(Subscriber subscriber, Executor threads, Consumer<Subscription> ending) {
+    Subscription(Subscriber subscriber, Executor threads, Consumer<Subscription> onClose) {
         this.subscriber = subscriber;
         this.threads = threads;
-        this.ending = ending;
+        this.onClose = onClose;
     }
 
     void deliver(Message message) {
@@ -70,6 +70,6 @@ public final class Subscription implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        ending.accept(this);
+        onClose.accept(this);
     }
 }

@@ -70,7 +70,7 @@ final class Subscriptions {
 
     private void request(Name name, Topic topic) {
         caller.send(
-                Request.of(name.command("SUBSCRIBE")).inLane(Link.SUBSCRIPTIONS),
+                Request.of(name.command("SUBSCRIBE")).onConnection(Link.SUBSCRIPTIONS),
                 caller.deadline(),
                 outcome -> answered(name, topic, outcome));
     }

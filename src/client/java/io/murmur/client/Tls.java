@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates the TLS engines for connections. Each engine verifies that the node's certificate names the host that the
 /// client connects to.
 final class Tls {
-    private static final String CHECK_OF_NAMES = "HTTPS";
+    private static final String HOSTNAME_VERIFICATION = "HTTPS";
 
     private Tls() {}
 
@@ -25,7 +25,7 @@ final class Tls {
         return address -> {
             SSLEngine engine = context.createSSLEngine(address.host(), address.port());
             SSLParameters parameters = engine.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm(CHECK_OF_NAMES);
+            parameters.setEndpointIdentificationAlgorithm(HOSTNAME_VERIFICATION);
             engine.setSSLParameters(parameters);
             engine.setUseClientMode(true);
             return engine;

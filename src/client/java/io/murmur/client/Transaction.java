@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// not see the writes of its own transaction.
 public final class Transaction {
     private final Caller caller;
-    private final int lane;
+    private final int connectionId;
     private final long deadlineNanos;
     private final List<Command> writes = new ArrayList<>();
     /// The connection on which the keys that were read are watched, or null if no keys are watched.
@@ -27,9 +27,9 @@ public final class Transaction {
     private boolean hasLostWatches;
     private boolean isOver;
 
-    private Transaction(Caller caller, int lane, long deadlineNanos) {
+    private Transaction(Caller caller, int connectionId, long deadlineNanos) {
         this.caller = caller;
-        this.lane = lane;
+        this.connectionId = connectionId;
         this.deadlineNanos = deadlineNanos;
     }
 
@@ -37,11 +37,11 @@ public final class Transaction {
         long deadlineNanos = caller.deadline();
         int round = 0;
         do {
-            int lane = caller.limits().takeLane(deadlineNanos);
-            if (lane == Request.ANY_LANE) {
-                throw new NotExecutedException("the transaction", Limits.noRoom(), "");
+            int connectionId = caller.limits().acquireConnection(deadlineNanos);
+            if (connectionId == Request.ANY_CONNECTION) {
+                throw new NotExecutedException("the transaction", Limits.rejectionReason(), "");
             }
-            Transaction transaction = new Transaction(caller, lane, deadlineNanos);
+            Transaction transaction = new Transaction(caller, connectionId, deadlineNanos);
             try {
                 body.accept(transaction);
                 Reply replies = transaction.commit();
@@ -70,7 +70,7 @@ public final class Transaction {
         }
         Command watch = Command.of(Stream.<Object>concat(Stream.of("WATCH"), command.keys().stream())
                 .toArray());
-        Request watching = new Request(List.of(watch), false, lane, watchedAt, null, false);
+        Request watching = new Request(List.of(watch), false, connectionId, watchedAt, null, false);
         Outcome outcome = caller.await(watching, deadlineNanos);
         hasLostWatches |= caller.replyOf(watching, outcome).isNull();
         watchedAt = outcome.link();
@@ -117,7 +117,7 @@ public final class Transaction {
         if (hasLostWatches || commands.isEmpty()) {
             return hasLostWatches ? Reply.NULL : Reply.list(List.of());
         }
-        Request request = new Request(commands, true, lane, watchedAt, null, false);
+        Request request = new Request(commands, true, connectionId, watchedAt, null, false);
         Outcome outcome = caller.await(request, deadlineNanos);
         // A successful EXEC has cleared the watches on its connection.
         boolean isClean = outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchedAt);
@@ -128,9 +128,9 @@ public final class Transaction {
     private void end() {
         isOver = true;
         if (watchedAt == null) {
-            caller.limits().releaseLane(lane);
+            caller.limits().releaseConnection(connectionId);
         } else {
-            caller.loop().disconnect(watchedAt, () -> caller.limits().releaseLane(lane));
+            caller.loop().disconnect(watchedAt, () -> caller.limits().releaseConnection(connectionId));
         }
     }
 }

@@ -43,7 +43,7 @@ public final class Audit {
     private static final class Window {
         private long second;
         private int lines;
-        private long leftOut;
+        private long suppressed;
     }
 
     private final InstantSource clock;
@@ -76,15 +76,15 @@ public final class Audit {
     /// @param what the command, key or HTTP route that was denied
     public void refused(Reason reason, String user, String address, String what) {
         Objects.requireNonNull(counts.get(reason)).increment();
-        long leftOut = leftOut(address.substring(0, Math.max(0, address.lastIndexOf(':'))));
-        if (leftOut >= 0) {
+        long suppressed = suppressed(address.substring(0, Math.max(0, address.lastIndexOf(':'))));
+        if (suppressed >= 0) {
             LOG.warn(
                     "Refused {} at {}: {} ({}){}",
-                    shown(user),
+                    quoted(user),
                     address,
-                    shown(what),
+                    quoted(what),
                     reason,
-                    leftOut == 0 ? "" : "; " + leftOut + " more from there since the last line");
+                    suppressed == 0 ? "" : "; " + suppressed + " more from there since the last line");
         }
     }
 
@@ -95,7 +95,7 @@ public final class Audit {
 
     /// Applies the rate limit. Returns -1 if this denial must not be logged. Otherwise returns the number of
     /// denials that were suppressed since the host's last line.
-    private synchronized long leftOut(String host) {
+    private synchronized long suppressed(String host) {
         if (windows.size() >= ADDRESSES_MAX && !windows.containsKey(host)) {
             windows.remove(windows.keySet().iterator().next());
         }
@@ -106,23 +106,23 @@ public final class Audit {
             window.lines = 0;
         }
         if (window.lines++ >= LINES_PER_SECOND) {
-            window.leftOut++;
+            window.suppressed++;
             return -1;
         }
-        long leftOut = window.leftOut;
-        window.leftOut = 0;
-        return leftOut;
+        long suppressed = window.suppressed;
+        window.suppressed = 0;
+        return suppressed;
     }
 
     /// Logs that `user` has changed a user.
     ///
     /// @param what a description of the change, without passwords
     public void changed(String user, String address, String what) {
-        LOG.info("{} at {}: {}", shown(user), address, shown(what));
+        LOG.info("{} at {}: {}", quoted(user), address, quoted(what));
     }
 
     /// Quotes, escapes and truncates text from a client, so that it cannot forge a log entry.
-    private static String shown(String text) {
+    private static String quoted(String text) {
         StringBuilder line = new StringBuilder("'");
         for (char letter :
                 text.substring(0, Math.min(text.length(), CHARACTERS_MAX)).toCharArray()) {

@@ -34,7 +34,7 @@ final class Passwords {
     private final SecureRandom random = new SecureRandom();
     private final SecretKeySpec processKey = new SecretKeySpec(randomBytes(32), HMAC);
     /// The salt that is used for users that do not exist, so that rejecting them takes as long as a real check.
-    private final String nobody = newPrefix();
+    private final String dummyPrefix = newPrefix();
     private final Map<String, byte[]> recognised = new ConcurrentHashMap<>();
 
     private byte[] randomBytes(int count) {
@@ -124,7 +124,7 @@ final class Passwords {
     /// if `salted` is empty.
     @Nullable
     String find(List<String> salted, String sha256) {
-        String computed = hash(sha256, salted.isEmpty() ? nobody : prefixOf(salted.getFirst()));
+        String computed = hash(sha256, salted.isEmpty() ? dummyPrefix : prefixOf(salted.getFirst()));
         String found = null;
         for (String each : salted) {
             String prefix = prefixOf(each);
@@ -135,23 +135,23 @@ final class Passwords {
             }
         }
         if (found != null) {
-            recognised.put(found, keyed(sha256));
+            recognised.put(found, hmac(sha256));
         }
         return found;
     }
 
     /// Returns whether the cache shows that the password with this SHA-256 matches one of these hashes.
     boolean recognises(List<String> salted, String sha256) {
-        byte[] keyed = keyed(sha256);
+        byte[] hmac = hmac(sha256);
         boolean isKnown = false;
         for (String each : salted) {
             byte[] known = recognised.get(each);
-            isKnown |= known != null && MessageDigest.isEqual(known, keyed);
+            isKnown |= known != null && MessageDigest.isEqual(known, hmac);
         }
         return isKnown;
     }
 
-    private byte[] keyed(String sha256) {
+    private byte[] hmac(String sha256) {
         try {
             Mac mac = Mac.getInstance(HMAC);
             mac.init(processKey);

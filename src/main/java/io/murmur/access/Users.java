@@ -54,7 +54,7 @@ public final class Users {
     private final Audit audit;
     private final SortedMap<String, User> configured = new TreeMap<>();
     private final SortedMap<String, UserLimits> limits = new TreeMap<>();
-    private final Store store;
+    private final UserStore store;
     private final NodeId self;
     private final InstantSource clock;
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
@@ -71,7 +71,7 @@ public final class Users {
     private volatile State state;
 
     /// @throws IOException if the store cannot be read
-    public Users(Collection<ConfiguredUser> configured, Store store, NodeId self, InstantSource clock)
+    public Users(Collection<ConfiguredUser> configured, UserStore store, NodeId self, InstantSource clock)
             throws IOException {
         for (ConfiguredUser user : configured) {
             this.configured.put(user.name(), edited(User.blank(user.name()), user.words()));
@@ -163,7 +163,7 @@ public final class Users {
         if (user != null && user.isOn() && (user.needsNoPassword() || passwords.recognises(user.passwords(), sha256))) {
             return CompletableFuture.completedFuture(user);
         }
-        return later(() -> {
+        return runOnWorker(() -> {
             User now = find(name);
             List<String> hashes = now != null && now.isOn() ? now.passwords() : List.of();
             // Check the cache again: another client may have sent the same password while this task was queued.
@@ -173,7 +173,7 @@ public final class Users {
 
     /// Runs slow `work` on the worker thread, which checks passwords and changes users. The result fails with
     /// [RejectedExecutionException] if that thread's queue is full.
-    public <T extends @Nullable Object> CompletionStage<T> later(Supplier<T> work) {
+    public <T extends @Nullable Object> CompletionStage<T> runOnWorker(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, worker);
         } catch (RejectedExecutionException full) {

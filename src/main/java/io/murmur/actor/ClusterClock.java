@@ -10,8 +10,8 @@ public final class ClusterClock implements NodeClock {
 
     private volatile TimeOfDay time = TimeOfDay.own(SYSTEM.now());
 
-    public void follow(TimeOfDay told) {
-        time = told;
+    public void follow(TimeOfDay agreed) {
+        time = agreed;
     }
 
     @Override

@@ -27,8 +27,8 @@ import scala.concurrent.duration.FiniteDuration;
 public final class DueScheduler extends AbstractScheduler implements Closeable {
 
     private static final double TIMERS_PER_SECOND_MAX = 1_000;
-    private static final long PUT_OFF_FROM_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long TOGETHER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long ROUNDED_DELAY_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+    private static final long ROUNDING_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     /// Tolerance for rounding. Without it, a timer that is set again whenever it fires would be a quarter of a second
     /// later each time.
     private static final long EARLY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
@@ -36,7 +36,7 @@ public final class DueScheduler extends AbstractScheduler implements Closeable {
     private final ScheduledThreadPoolExecutor timers;
     /// Tasks that must run when the scheduler closes, if they were not due before: dispatchers use them to end their
     /// threads.
-    private final Set<Runnable> lastDuties = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> tasksOnClose = ConcurrentHashMap.newKeySet();
 
     /// Called by Pekko, which passes these parameters to any scheduler.
     public DueScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
@@ -46,8 +46,8 @@ public final class DueScheduler extends AbstractScheduler implements Closeable {
 
     /// Throws the exception that Pekko expects from a scheduler that was closed.
     private static void refuse() {
-        String sentence = "the timers have stopped because their actor system has terminated";
-        throw new IllegalStateException(sentence, new SchedulerException(sentence));
+        String message = "the timers have stopped because their actor system has terminated";
+        throw new IllegalStateException(message, new SchedulerException(message));
     }
 
     /// Required by the interface, although deprecated. Pekko itself uses `scheduleOnce`.
@@ -67,21 +67,21 @@ public final class DueScheduler extends AbstractScheduler implements Closeable {
         }
         Timer timer = new Timer(timers.schedule(
                 () -> {
-                    lastDuties.remove(task);
+                    tasksOnClose.remove(task);
                     executor.execute(task);
                 },
                 nanos,
                 TimeUnit.NANOSECONDS));
-        lastDuties.add(task);
+        tasksOnClose.add(task);
         return timer;
     }
 
     static long untilDue(long delayNanos, long nowNanos) {
-        if (delayNanos < PUT_OFF_FROM_NANOS) {
+        if (delayNanos < ROUNDED_DELAY_NANOS_MIN) {
             return delayNanos;
         }
         long earliest = nowNanos + delayNanos - EARLY_NANOS_MAX;
-        return earliest + Math.floorMod(-earliest, TOGETHER_NANOS) - nowNanos;
+        return earliest + Math.floorMod(-earliest, ROUNDING_STEP_NANOS) - nowNanos;
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class DueScheduler extends AbstractScheduler implements Closeable {
     @Override
     public void close() {
         timers.shutdownNow();
-        lastDuties.forEach(Runnable::run);
+        tasksOnClose.forEach(Runnable::run);
     }
 
     private record Timer(Future<?> task) implements Cancellable {

@@ -113,8 +113,8 @@ public final class Inbox<C> {
     private void take(int max, Predicate<? super C> handler) {
         boolean more = true;
         for (int taken = 0; more && taken < max; taken++) {
-            C ending = first.poll();
-            C next = ending == null ? waiting.poll() : ending;
+            C urgent = first.poll();
+            C next = urgent == null ? waiting.poll() : urgent;
             if (next == null) {
                 return;
             }

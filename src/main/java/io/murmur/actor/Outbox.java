@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class Outbox {
 
     /// The dependencies that all outboxes of a node share.
-    public record Ways(
+    public record Routes(
             LocalIdentity localIdentity,
             LocalActors local,
             PeerDirectory peers,
-            LargeMessageSender largeMail,
+            LargeMessageSender largeMessages,
             FrameStatistics statistics) {
 
         /// Returns the incarnation to which messages for `node` are addressed, or 0 if that node has not
@@ -44,22 +44,22 @@ public final class Outbox {
     /// processing.
     ///
     /// @param arrivedNanos on the node's monotonic clock
-    public record Asked(long arrivedNanos, long waitedNanos) {}
+    public record RequestTiming(long arrivedNanos, long waitedNanos) {}
 
     /// A message that waits to be sent.
     ///
-    /// @param asked the timing of the request if the message is a reply, otherwise null
+    /// @param requestTiming the timing of the request if the message is a reply, otherwise null
     private record QueuedMessage(
-            Message message, int waitsMillis, @Nullable Asked asked) {}
+            Message message, int waitsMillis, @Nullable RequestTiming requestTiming) {}
 
     private record PeerBatch(NodeId to, List<QueuedMessage> messages) {}
 
-    private final Ways ways;
+    private final Routes routes;
     private final FrameEncoder encoder;
     private final List<PeerBatch> batches = new ArrayList<>();
 
-    public Outbox(Ways ways, FrameLimits limits) {
-        this.ways = ways;
+    public Outbox(Routes routes, FrameLimits limits) {
+        this.routes = routes;
         this.encoder = new FrameEncoder(limits);
     }
 
@@ -74,32 +74,32 @@ public final class Outbox {
     }
 
     /// Sends a reply. The reply also reports how long the request was queued and processed on this node.
-    public void answer(NodeId to, Message message, Asked asked) {
-        post(to, new QueuedMessage(message, Outputs.NO_DEADLINE, asked));
+    public void answer(NodeId to, Message message, RequestTiming requestTiming) {
+        post(to, new QueuedMessage(message, Outputs.NO_DEADLINE, requestTiming));
     }
 
     private void post(NodeId to, QueuedMessage queued) {
-        NodeId self = ways.localIdentity().self().node();
+        NodeId self = routes.localIdentity().self().node();
         if (to.equals(self)) {
             deliverLocally(
-                    self, queued.message(), timing(queued, ways.localIdentity().nanos()));
+                    self, queued.message(), timing(queued, routes.localIdentity().nanos()));
         } else {
             batchFor(to).messages().add(queued);
         }
     }
 
     private static Timing timing(QueuedMessage queued, long leavesNanos) {
-        Asked asked = queued.asked();
-        return asked == null
+        RequestTiming requestTiming = queued.requestTiming();
+        return requestTiming == null
                 ? Timing.within(queued.waitsMillis())
-                : Timing.ofReply(asked.waitedNanos(), leavesNanos - asked.arrivedNanos() - asked.waitedNanos());
+                : Timing.ofReply(requestTiming.waitedNanos(), leavesNanos - requestTiming.arrivedNanos() - requestTiming.waitedNanos());
     }
 
     private void deliverLocally(NodeId self, Message message, Timing timing) {
-        if (!ways.local().deliver(self, message, timing)) {
+        if (!routes.local().deliver(self, message, timing)) {
             Message refusal = Overload.refusalOf(message);
             if (refusal != null) {
-                ways.local().deliver(self, refusal);
+                routes.local().deliver(self, refusal);
             }
         }
     }
@@ -126,24 +126,24 @@ public final class Outbox {
     }
 
     private void dispatch(PeerBatch batch) {
-        PeerDirectory.Entry entry = ways.peers().find(batch.to());
+        PeerDirectory.Entry entry = routes.peers().find(batch.to());
         if (entry == null) {
-            ways.statistics().unaddressed(batch.messages().size());
+            routes.statistics().unaddressed(batch.messages().size());
             return;
         }
-        long leavesNanos = ways.localIdentity().nanos();
+        long leavesNanos = routes.localIdentity().nanos();
         List<FramedMessage> framed = new ArrayList<>(batch.messages().size());
         for (QueuedMessage queued : batch.messages()) {
             framed.add(new FramedMessage(queued.message(), timing(queued, leavesNanos)));
         }
-        EncodedBatch encoded = encoder.encode(ways.localIdentity().header(entry.peer()), framed);
+        EncodedBatch encoded = encoder.encode(routes.localIdentity().header(entry.peer()), framed);
         for (Frame frame : encoded.frames()) {
             entry.mailbox().accept(frame);
-            ways.statistics().sent(frame.length());
+            routes.statistics().sent(frame.length());
         }
-        ways.statistics().sentMessages(framed.size());
+        routes.statistics().sentMessages(framed.size());
         for (FramedMessage large : encoded.oversized()) {
-            ways.largeMail().send(batch.to(), large);
+            routes.largeMessages().send(batch.to(), large);
         }
     }
 }

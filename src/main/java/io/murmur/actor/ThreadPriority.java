@@ -27,7 +27,7 @@ public final class ThreadPriority {
 
     /// Lowers the priority of the calling thread permanently. Only does something on Linux: on other systems the call
     /// would affect the whole process.
-    public static void giveWay() {
+    public static void lowerForCurrentThread() {
         if (!System.getProperty("os.name").equals("Linux")) {
             return;
         }

@@ -11,26 +11,26 @@ public final class Ticks<C> {
 
     private final TimerScheduler<C> timers;
     private final C due;
-    private final Duration every;
-    private boolean coming;
+    private final Duration interval;
+    private boolean scheduled;
 
     /// @param due the command that the actor receives at each tick
-    public Ticks(TimerScheduler<C> timers, C due, Duration every) {
+    public Ticks(TimerScheduler<C> timers, C due, Duration interval) {
         this.timers = timers;
         this.due = due;
-        this.every = every;
+        this.interval = interval;
     }
 
     /// Records that a tick has arrived. The next tick is scheduled only by another call of [#keep].
-    public void came() {
-        coming = false;
+    public void onTick() {
+        scheduled = false;
     }
 
     /// Requests another tick if work is in progress. Must be called after each message.
-    public void keep(boolean underWay) {
-        if (underWay && !coming) {
-            coming = true;
-            timers.startSingleTimer(due, every);
+    public void keep(boolean hasWork) {
+        if (hasWork && !scheduled) {
+            scheduled = true;
+            timers.startSingleTimer(due, interval);
         }
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// `list`, `verify` and `prune` call this class.
 public record ArchiveActions(Archive archive, PrintWriter out) {
 
-    private static final double MEBI = 1 << 20;
+    private static final double BYTES_PER_MIB = 1 << 20;
 
     /// Prints a table of all complete backups.
     ///
@@ -70,8 +70,8 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
             throw new CommandFailed(ExitCode.REFUSED, archive.location() + " has no complete backup");
         }
         int damaged = 0;
-        for (String one : names.reversed()) {
-            damaged += isIntact(one) ? 0 : 1;
+        for (String backupName : names.reversed()) {
+            damaged += isIntact(backupName) ? 0 : 1;
             out.flush();
         }
         if (damaged > 0) {
@@ -106,6 +106,6 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
     }
 
     private static String size(long bytes) {
-        return String.format(Locale.ROOT, "%.1f MiB", bytes / MEBI);
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / BYTES_PER_MIB);
     }
 }

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 public final class OnlineBackup implements KeySink {
 
     private final BackupWriter writer;
-    private final boolean takesFences;
+    private final boolean writesFences;
     private BackupWriter.@Nullable Part part;
 
-    private OnlineBackup(BackupWriter writer, boolean takesFences) {
+    private OnlineBackup(BackupWriter writer, boolean writesFences) {
         this.writer = writer;
-        this.takesFences = takesFences;
+        this.writesFences = writesFences;
     }
 
     /// Makes a complete backup, and notifies the nodes so that they can report the age of the last backup.
@@ -62,7 +62,7 @@ public final class OnlineBackup implements KeySink {
 
     @Override
     public void beginPart(String namespace, int number) {
-        part = writer.part(takesFences ? Manifest.fencesOf(namespace) : namespace, number);
+        part = writer.part(writesFences ? Manifest.fencesOf(namespace) : namespace, number);
     }
 
     @Override

@@ -162,12 +162,12 @@ public final class BytesWriter {
         return toByteArray(0, 0);
     }
 
-    /// Returns a copy of all bytes, padded with `before` zeros at the start and `behind` zeros at the end.
-    public byte[] toByteArray(int before, int behind) {
+    /// Returns a copy of all bytes, padded with `before` zeros at the start and `after` zeros at the end.
+    public byte[] toByteArray(int before, int after) {
         if (before == 0 && shared.isEmpty()) {
-            return Arrays.copyOf(buffer, size + behind);
+            return Arrays.copyOf(buffer, size + after);
         }
-        byte[] whole = new byte[before + size() + behind];
+        byte[] whole = new byte[before + size() + after];
         int at = before;
         for (ByteSlice link : links(buffer)) {
             link.copyTo(whole, at);
@@ -208,7 +208,7 @@ public final class BytesWriter {
     }
 
     /// Discards the bytes from `position` on. The position must not be inside a shared array.
-    public void cut(int position) {
+    public void truncate(int position) {
         int place = position;
         for (int i = 0; i < shared.size(); i++) {
             Shared part = shared.get(i);

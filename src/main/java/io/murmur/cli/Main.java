@@ -11,12 +11,12 @@ import io.murmur.cli.dev.DevCommand;
 import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.lab.LabCommand;
-import io.murmur.cli.command.Surroundings;
+import io.murmur.cli.command.CommandContext;
 import io.murmur.cli.migrate.ImportCommand;
 import io.murmur.cli.node.LogSetup;
 import io.murmur.cli.node.NodeCommand;
 import io.murmur.cli.node.NodeLauncher;
-import io.murmur.cli.node.ThisProcess;
+import io.murmur.cli.node.InProcessLauncher;
 import io.murmur.cli.outages.OutagesCommand;
 import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.process.HostNames;
@@ -51,8 +51,8 @@ public final class Main {
     public static void main(String[] arguments) {
         // Turn off Netty's leak detection, which records a stack trace for every 128th buffer. Tests keep it on.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
-        HostNames.forgetQuickly();
-        System.exit(new Main(new ThisProcess(), System.getenv())
+        HostNames.shortenCacheTime();
+        System.exit(new Main(new InProcessLauncher(), System.getenv())
                 .commandLine(Main.class)
                 .setExpandAtFiles(!takesKeys(arguments))
                 .execute(arguments));
@@ -69,7 +69,7 @@ public final class Main {
     /// @param program the class whose `main` method runs this command line. `murmur dev` starts its nodes with this
     ///     class
     public CommandLine commandLine(Class<?> program) {
-        Surroundings surroundings = new Surroundings(program.getName(), environment, ProcessControl.OWN, isTerminal());
+        CommandContext surroundings = new CommandContext(program.getName(), environment, ProcessControl.OWN, isTerminal());
         return new CommandLine(new MurmurCommand())
                 .addSubcommand(new NodeCommand(launcher, environment, ProcessControl.OWN, LogSetup::apply))
                 .addSubcommand(new DevCommand(surroundings))

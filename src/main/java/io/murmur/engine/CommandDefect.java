@@ -7,18 +7,18 @@ import io.murmur.resp.Reply;
 public final class CommandDefect extends RuntimeException {
 
     private static final long serialVersionUID = 1;
-    private static final String TOLD = "internal error, nothing was done: ";
+    private static final String MESSAGE_PREFIX = "internal error, nothing was done: ";
 
     public CommandDefect(String command, RuntimeException cause) {
         super("could not execute " + command + ": " + cause, cause);
     }
 
     public Reply reply() {
-        return Reply.error(TOLD + getMessage());
+        return Reply.error(MESSAGE_PREFIX + getMessage());
     }
 
     /// Returns whether an error reply was created by [#reply].
     public static boolean caused(Reply.Failure failure) {
-        return failure.sentence().startsWith(TOLD);
+        return failure.message().startsWith(MESSAGE_PREFIX);
     }
 }

@@ -49,9 +49,9 @@ final class ContextCommands {
             throw Invocation.syntaxError();
         }
         Value value = call.text(call.key(1));
-        return Reply.pairs(
+        return Reply.map(
                 Reply.bulk("values"),
-                value == null ? Replies.EMPTY : Reply.listing(Reply.bulk(value.bytes())),
+                value == null ? Replies.EMPTY : Reply.array(Reply.bulk(value.bytes())),
                 Reply.bulk("context"),
                 contextOf(call));
     }
@@ -60,7 +60,7 @@ final class ContextCommands {
         Request request = call.request();
         int contextAt = 0;
         int idAt = 0;
-        long end = Item.NEVER;
+        long expiresAt = Item.NEVER;
         for (int i = optionsAt; i < request.size(); i++) {
             if (request.is(i, "W")) {
                 throw new CommandError(
@@ -71,35 +71,35 @@ final class ContextCommands {
             } else if (request.is(i, "ID") && idAt == 0 && i + 1 < request.size()) {
                 idAt = ++i;
             } else if (optionsAt > 2
-                    && end == Item.NEVER
+                    && expiresAt == Item.NEVER
                     && (call.hasOption(i, "EX", 1) || call.hasOption(i, "PX", 1))) {
-                end = (request.is(i, "EX") ? Expiry.EX : Expiry.PX).endOfValueAt(call, i + 1);
+                expiresAt = (request.is(i, "EX") ? Expiry.EX : Expiry.PX).valueExpiryAt(call, i + 1);
                 i++;
             } else if (!request.is(i, "FIRST") || idAt == 0) {
                 throw Invocation.syntaxError();
             }
         }
-        Long seen = contextAt == 0 ? null : FORMAT.read(request.at(contextAt)).i64();
+        Long expectedHash = contextAt == 0 ? null : FORMAT.read(request.at(contextAt)).i64();
         // Strip the options before the command is fingerprinted, because a retry does not include FIRST.
         Request plain = Request.ofBytes(
                 IntStream.range(0, optionsAt).mapToObj(request::at).toArray(byte[][]::new));
         Invocation inner = new Invocation(plain, call.keys(), call.client(), call.valueBytesMax());
-        Command replace = replacing(seen, end);
+        Command replace = replacing(expectedHash, expiresAt);
         return idAt == 0 ? replace.run(inner) : OnceCommand.run(request.at(idAt), replace, inner);
     }
 
-    private static Command replacing(@Nullable Long seen, long end) {
-        return call -> replace(call, seen, end);
+    private static Command replacing(@Nullable Long expectedHash, long expiresAt) {
+        return call -> replace(call, expectedHash, expiresAt);
     }
 
-    private static Reply replace(Invocation call, @Nullable Long seen, long end) {
-        if (seen != null && seen != hashOf(call)) {
+    private static Reply replace(Invocation call, @Nullable Long expectedHash, long expiresAt) {
+        if (expectedHash != null && expectedHash != hashOf(call)) {
             throw new CommandError(
                     "CONFLICT",
                     "the value of the key does not match the context; not executed. Read it again with KV.GET.");
         }
         if (call.request().size() > 2) {
-            call.set(call.key(1), call.request().at(2), end);
+            call.set(call.key(1), call.request().at(2), expiresAt);
         } else {
             call.delete(call.key(1));
         }

@@ -72,7 +72,7 @@ public final class Engine {
         StreamCommands.addTo(commands);
         HyperLogLogCommands.addTo(commands);
         GeoCommands.addTo(commands);
-        PlainCommands.addTo(commands);
+        KeylessCommands.addTo(commands);
         ContextCommands.addTo(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
         sequenced.addTo(commands, this);
@@ -98,8 +98,8 @@ public final class Engine {
         keys.lookups().begin(request);
         try {
             return command.run(new Invocation(request, keys, client, valueBytesMax));
-        } catch (MalformedBytes fault) {
-            return Reply.error(String.valueOf(fault.getMessage()));
+        } catch (MalformedBytes malformed) {
+            return Reply.error(String.valueOf(malformed.getMessage()));
         } catch (CommandError error) {
             return error.reply();
         } catch (IndexOutOfBoundsException
@@ -125,7 +125,7 @@ public final class Engine {
         }
         Reply reply = run(command, keys, client);
         // In a namespace that commits across groups, a single script is a transaction too.
-        if (keys.surroundings().commitsAcrossGroups() && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
+        if (keys.environment().commitsAcrossGroups() && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
             keys.checkTransaction();
         }
         return reply;
@@ -142,7 +142,7 @@ public final class Engine {
             if (Sequenced.opens(command)) {
                 List<Request> rest = commands.subList(results.size() + 1, commands.size());
                 Reply reply = sequenced.run(command.at(1), keys, () -> runAll(rest, keys, first));
-                if (!(reply instanceof Reply.Listing(var replies))) {
+                if (!(reply instanceof Reply.Array(var replies))) {
                     return reply;
                 }
                 results.addAll(replies);
@@ -154,8 +154,8 @@ public final class Engine {
             }
             client = client.after(command, results.getLast());
             bytes += Replies.weightOf(results.getLast());
-            keys.requireRoom(bytes);
+            keys.checkChangeLimit(bytes);
         }
-        return new Reply.Listing(results);
+        return new Reply.Array(results);
     }
 }

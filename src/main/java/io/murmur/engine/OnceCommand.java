@@ -30,18 +30,18 @@ record OnceCommand(NameTable<Command> commands) implements Command {
     static final String NAME = "KV.ONCE";
 
     private static final int COMMAND_AT = 2;
-    private static final int MARK_BYTES_MAX = 1_024;
-    private static final long KEPT_MILLIS = 3_600_000;
+    private static final int FINGERPRINT_BYTES_MAX = 1_024;
+    private static final long RETENTION_MILLIS = 3_600_000;
 
     @Override
     public Reply run(Invocation call) {
-        Request asked = call.request().from(COMMAND_AT);
-        Command command = commands.get(asked.at(0));
-        if (command == null || asked.is(0, NAME)) {
-            throw new CommandError(asked.text(0) + " cannot be used with KV.ONCE");
+        Request wrapped = call.request().from(COMMAND_AT);
+        Command command = commands.get(wrapped.at(0));
+        if (command == null || wrapped.is(0, NAME)) {
+            throw new CommandError(wrapped.text(0) + " cannot be used with KV.ONCE");
         }
         return run(
-                call.request().at(1), command, new Invocation(asked, call.keys(), call.client(), call.valueBytesMax()));
+                call.request().at(1), command, new Invocation(wrapped, call.keys(), call.client(), call.valueBytesMax()));
     }
 
     /// Executes a command, or returns the stored reply if the command has already been executed with this id.
@@ -50,11 +50,11 @@ record OnceCommand(NameTable<Command> commands) implements Command {
             throw new CommandError("the operation id is empty, or longer than 64 KiB");
         }
         Key key = HiddenKeys.answer(id);
-        byte[] mark = markOf(call.request(), call.database());
+        byte[] fingerprint = fingerprintOf(call.request(), call.database());
         Item known = call.keys().find(key);
         if (known != null && known.content() instanceof Content.Text(var answer)) {
             BytesReader stored = new BytesReader(answer.bytes());
-            if (!Arrays.equals(mark, stored.bytes())) {
+            if (!Arrays.equals(fingerprint, stored.bytes())) {
                 throw new CommandError("the operation id belongs to another command; not executed");
             }
             return ReplyFormat.read(stored);
@@ -65,22 +65,22 @@ record OnceCommand(NameTable<Command> commands) implements Command {
             // with the same id.
             return reply;
         }
-        BytesWriter answer = new BytesWriter(64).bytes(mark);
+        BytesWriter answer = new BytesWriter(64).bytes(fingerprint);
         ReplyFormat.write(reply, answer);
-        call.keys().put(key, Item.text(answer.toByteArray()).until(call.keys().wallMillis() + KEPT_MILLIS));
+        call.keys().put(key, Item.text(answer.toByteArray()).until(call.keys().wallMillis() + RETENTION_MILLIS));
         return reply;
     }
 
     /// Returns the fingerprint of a command. It consists of a hash of the whole command and of its first bytes,
     /// which contain the keys.
-    private static byte[] markOf(Request command, int database) {
+    private static byte[] fingerprintOf(Request command, int database) {
         BytesWriter words = new BytesWriter(64).varint(database);
         words.bytes(Value.of(command.text(0).toUpperCase(Locale.ROOT)).bytes());
         for (int i = 1; i < command.size(); i++) {
             words.bytes(command.at(i));
         }
         byte[] all = words.toByteArray();
-        int start = Math.min(all.length, MARK_BYTES_MAX);
+        int start = Math.min(all.length, FINGERPRINT_BYTES_MAX);
         return new BytesWriter(start + Long.BYTES)
                 .i64(XxHash64.hash(all, 0, all.length, 0))
                 .raw(Arrays.copyOf(all, start))

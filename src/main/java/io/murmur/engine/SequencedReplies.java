@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /// each id, one hidden row stores the number, the command hash and the reply of the last operation.
 record SequencedReplies(Safeguards safeguards) {
 
-    private static final long KEPT_MILLIS = 3_600_000;
+    private static final long RETENTION_MILLIS = 3_600_000;
 
     /// Expiry times are rounded up to a multiple of this value, so that a busy id adds few entries to the expiry
     /// index.
@@ -55,8 +55,8 @@ record SequencedReplies(Safeguards safeguards) {
         if (keys.changedBytes() > 0 || safeguards.has(Safeguard.REMEMBER_WITHOUT_EFFECT)) {
             BytesWriter out = new BytesWriter(32).varint(operation.number()).i64(operation.mark());
             ReplyFormat.write(reply, out);
-            long end = Math.ceilDiv(keys.wallMillis() + KEPT_MILLIS, EXPIRY_STEP_MILLIS) * EXPIRY_STEP_MILLIS;
-            keys.write(operation.row(), Item.text(out.toByteArray()).until(end));
+            long expiresAt = Math.ceilDiv(keys.wallMillis() + RETENTION_MILLIS, EXPIRY_STEP_MILLIS) * EXPIRY_STEP_MILLIS;
+            keys.write(operation.row(), Item.text(out.toByteArray()).until(expiresAt));
         }
         return reply;
     }

@@ -104,11 +104,11 @@ final class Advisor {
                             ? " is faster, but it blocked keys until the killed node returned."
                             : " is only slightly faster, and " + best.protocol().word() + " offers more."));
         }
-        reasons.add(priceOf(best));
+        reasons.add(tradeOffOf(best));
         return reasons;
     }
 
-    private static String priceOf(LabResult.OfProtocol best) {
+    private static String tradeOffOf(LabResult.OfProtocol best) {
         return switch (best.protocol()) {
             case PASSIVE ->
                 "Its reads can be stale, and a write that no other replica has fetched is lost with its disk.";

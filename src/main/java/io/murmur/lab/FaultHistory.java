@@ -115,7 +115,7 @@ record FaultHistory(
         long stale = history.staleReads();
         long lost = lastReads.stream().filter(history::isStale).count();
         long refusedButRead = history.refusedButRead();
-        List<String> broken = Stream.of(
+        List<String> violations = Stream.of(
                         lost > 0 ? lost + " acknowledged writes were lost" : "",
                         refusedButRead > 0 ? refusedButRead + " refused writes took effect" : "",
                         stale > 0 && protocol != Protocol.PASSIVE ? stale + " reads were stale" : "",
@@ -123,10 +123,10 @@ record FaultHistory(
                         hasConverged ? "" : "the replicas did not converge",
                         lastReads.stream().allMatch(Recorded::isAcknowledged) ? "" : "a key stayed unreadable",
                         isEachKeyUsable() ? "" : "a key stayed locked")
-                .filter(sentence -> !sentence.isEmpty())
+                .filter(message -> !message.isEmpty())
                 .toList();
-        String verdict = broken.isEmpty() ? keptText(linearizable, stale) : "FAILED: " + String.join(", ", broken);
-        return new LabResult.Check(all.size(), linearizable, stale, lost, refusedButRead, broken.isEmpty(), verdict);
+        String verdict = violations.isEmpty() ? passedText(linearizable, stale) : "FAILED: " + String.join(", ", violations);
+        return new LabResult.Check(all.size(), linearizable, stale, lost, refusedButRead, violations.isEmpty(), verdict);
     }
 
     private boolean isEachKeyUsable() {
@@ -134,7 +134,7 @@ record FaultHistory(
                 == retries.stream().map(Recorded::item).distinct().count();
     }
 
-    private String keptText(History.Linearizable linearizable, long stale) {
+    private String passedText(History.Linearizable linearizable, long stale) {
         String staleness =
                 "nothing lost, " + (stale == 0 ? "no" : stale) + (stale == 1 ? " stale read" : " stale reads");
         if (protocol.isLeaderless()) {

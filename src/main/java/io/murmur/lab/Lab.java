@@ -30,24 +30,24 @@ public record Lab(Network network, Mix mix, List<Protocol> protocols, Need need,
     }
 
     public int steps() {
-        return 1 + Measurements.steps(protocols.size()) + FAULTS.size() * FaultScene.STEPS;
+        return 1 + Measurements.steps(protocols.size()) + FAULTS.size() * FaultScenario.STEPS;
     }
 
     /// Starts the nodes, runs all steps, and kills the nodes.
     ///
-    /// @param folder an empty directory for the files of the nodes
+    /// @param directory an empty directory for the files of the nodes
     /// @param program the command that runs `murmur`, to which arguments are appended
-    public LabResult run(Path folder, List<String> program, Map<String, String> environment, Progress progress)
+    public LabResult run(Path directory, List<String> program, Map<String, String> environment, Progress progress)
             throws IOException, InterruptedException {
-        try (Testbed bed = new Testbed(folder, network, mix, program, environment)) {
+        try (Testbed testbed = new Testbed(directory, network, mix, program, environment)) {
             progress.step("starting " + network.size() + " nodes");
-            bed.start();
-            List<LabResult.OfProtocol> measured = new Measurements(bed, protocols, durations, progress).run();
+            testbed.start();
+            List<LabResult.OfProtocol> measured = new Measurements(testbed, protocols, durations, progress).run();
             List<LabResult.Fault> faults = new ArrayList<>();
             for (String kind : FAULTS) {
-                faults.add(new FaultScene(bed, protocols, kind).run(durations.fault(), progress));
+                faults.add(new FaultScenario(testbed, protocols, kind).run(durations.fault(), progress));
             }
-            String fileSystem = Files.getFileStore(folder).type();
+            String fileSystem = Files.getFileStore(directory).type();
             return new LabResult(
                     LabResult.FORMAT,
                     command,

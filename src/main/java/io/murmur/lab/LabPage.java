@@ -12,22 +12,22 @@ import java.util.regex.Pattern;
 /// embedded JSON document.
 public final class LabPage {
 
-    private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+):?([^}]*)}}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+):?([^}]*)}}");
 
     private LabPage() {}
 
     /// Returns the template with its placeholders filled in. Inserted text is not searched for further
     /// placeholders.
     public static String of(LabResult result) {
-        return PLACE.matcher(text("lab/report.html"))
-                .replaceAll(place -> Matcher.quoteReplacement(
-                        switch (place.group(1)) {
-                            case "text" -> text(place.group(2));
+        return PLACEHOLDER.matcher(text("lab/report.html"))
+                .replaceAll(placeholder -> Matcher.quoteReplacement(
+                        switch (placeholder.group(1)) {
+                            case "text" -> text(placeholder.group(2));
                             case "module" ->
                                 "data:text/javascript;base64,"
                                         + Base64.getEncoder()
                                                 .encodeToString(
-                                                        text(place.group(2)).getBytes(StandardCharsets.UTF_8));
+                                                        text(placeholder.group(2)).getBytes(StandardCharsets.UTF_8));
                             // Escape `<`, so that the name of a key or location cannot close the script element.
                             default -> Json.of(result).replace("<", "\\u003c");
                         }));

@@ -33,21 +33,21 @@ final class Latencies {
 
     private static final List<Double> PERCENTILES = List.of(0.0, 25.0, 50.0, 75.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.9);
 
-    private final Testbed bed;
+    private final Testbed testbed;
     private final Protocol protocol;
     private final List<Recorded> all;
     private final Map<Integer, Integer> leaders = new TreeMap<>();
 
-    Latencies(Testbed bed, Protocol protocol, long millis) throws IOException, InterruptedException {
-        this.bed = bed;
+    Latencies(Testbed testbed, Protocol protocol, long millis) throws IOException, InterruptedException {
+        this.testbed = testbed;
         this.protocol = protocol;
-        double readPercent = Math.clamp(bed.mix().readPercent(), KIND_PERCENT_MIN, 100 - KIND_PERCENT_MIN);
-        this.all = Load.light(bed, protocol, bed.mix().withReads(readPercent), TRACED_SHARE)
+        double readPercent = Math.clamp(testbed.mix().readPercent(), KIND_PERCENT_MIN, 100 - KIND_PERCENT_MIN);
+        this.all = Load.light(testbed, protocol, testbed.mix().withReads(readPercent), TRACED_SHARE)
                 .run(millis);
         for (String key :
                 all.stream().flatMap(one -> one.item().keys().stream()).toList()) {
             if (!leaders.containsKey(partitionOf(key))) {
-                leaders.put(partitionOf(key), bed.leaderOf(protocol, key));
+                leaders.put(partitionOf(key), testbed.leaderOf(protocol, key));
             }
         }
     }
@@ -60,27 +60,27 @@ final class Latencies {
     @Nullable
     String leader() {
         return protocol == Protocol.RAFT
-                ? bed.network().locations().get(leaders.values().iterator().next())
+                ? testbed.network().locations().get(leaders.values().iterator().next())
                 : null;
     }
 
     /// Returns the commands that were not traced. Tracing distorts the latency, because a traced transaction
     /// replies one round later.
-    private Stream<Recorded> plain() {
+    private Stream<Recorded> untraced() {
         return all.stream().filter(one -> one.delays() == null);
     }
 
     /// Returns the mean latency, weighted by the user's share of reads. All locations have the same weight.
     double meanMillis() {
-        double reads = bed.mix().readPercent() / 100;
-        return Figures.round(IntStream.range(0, bed.network().size())
+        double reads = testbed.mix().readPercent() / 100;
+        return Figures.round(IntStream.range(0, testbed.network().size())
                 .mapToDouble(location -> reads * meanOf(location, false) + (1 - reads) * meanOf(location, true))
                 .average()
                 .orElseThrow());
     }
 
     private double meanOf(int location, boolean isWrite) {
-        return plain().filter(one -> one.node() == location && one.isWrite() == isWrite)
+        return untraced().filter(one -> one.node() == location && one.isWrite() == isWrite)
                 .mapToDouble(one -> one.isAcknowledged() ? one.millis() : FAILED_MILLIS)
                 .average()
                 .orElse(FAILED_MILLIS);
@@ -90,11 +90,11 @@ final class Latencies {
     LabResult.@Nullable Latency of(int location, boolean isWrite) {
         Predicate<Recorded> isWanted =
                 one -> one.node() == location && one.isWrite() == isWrite && one.isAcknowledged();
-        List<Recorded> plain = plain().filter(isWanted).toList();
-        if (plain.isEmpty()) {
+        List<Recorded> untraced = untraced().filter(isWanted).toList();
+        if (untraced.isEmpty()) {
             return null;
         }
-        double median = quantile(plain, Recorded::millis, 0.5);
+        double median = quantile(untraced, Recorded::millis, 0.5);
         List<Recorded.Delays> traced = all.stream()
                 .filter(isWanted)
                 .map(Recorded::delays)
@@ -103,10 +103,10 @@ final class Latencies {
                 .toList();
         List<Recorded.Delays> middle = traced.subList(0, Math.ceilDiv(traced.size(), NEAREST_ONE_IN));
         return new LabResult.Latency(
-                plain.size(),
+                untraced.size(),
                 median,
-                quantile(plain, Recorded::millis, 0.99),
-                quantile(plain, this::predicted, 0.5),
+                quantile(untraced, Recorded::millis, 0.99),
+                quantile(untraced, this::predicted, 0.5),
                 mean(middle, Recorded.Delays::networkMillis),
                 mean(middle, Recorded.Delays::processingMillis),
                 mean(middle, Recorded.Delays::waitingMillis));
@@ -118,19 +118,19 @@ final class Latencies {
                 .sorted()
                 .map(partition -> Objects.requireNonNull(leaders.get(partition)))
                 .toList();
-        return new Prediction(bed.network())
+        return new Prediction(testbed.network())
                 .millis(
                         protocol,
                         command.isWrite(),
                         command.node(),
                         ofKeys,
-                        bed.replicasOf(command.item().key()));
+                        testbed.replicasOf(command.item().key()));
     }
 
     /// Returns the write latency at each percentile for which there are enough samples.
     List<LabResult.Point> tail() {
         List<Recorded> writes =
-                plain().filter(one -> one.isWrite() && one.isAcknowledged()).toList();
+                untraced().filter(one -> one.isWrite() && one.isAcknowledged()).toList();
         return PERCENTILES.stream()
                 .filter(percentile -> writes.size() * (100 - percentile) >= 100)
                 .map(percentile ->

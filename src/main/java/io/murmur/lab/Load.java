@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// @param connections the number of connections at each location
 /// @param spacingMillis the minimum time between the starts of two commands on one connection; 0 for full load
 /// @param tracedShare the share of commands that are traced with `KV.DELAYS`
-record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spacingMillis, double tracedShare) {
+record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long spacingMillis, double tracedShare) {
 
     /// A light load is 8 connections with 5 commands per second each, at each location. At that rate, commands
     /// rarely wait for the CPU or the disk, even on a machine with two cores.
@@ -31,36 +31,36 @@ record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spaci
     private static final long LIGHT_SPACING_MILLIS = 200;
 
     /// Returns a load that is light enough to measure the network and the protocol, and not this machine.
-    static Load light(Testbed bed, Protocol protocol, Mix mix, double tracedShare) {
-        return new Load(bed, protocol, mix, LIGHT_CONNECTIONS, LIGHT_SPACING_MILLIS, tracedShare);
+    static Load light(Testbed testbed, Protocol protocol, Mix mix, double tracedShare) {
+        return new Load(testbed, protocol, mix, LIGHT_CONNECTIONS, LIGHT_SPACING_MILLIS, tracedShare);
     }
 
-    static Load full(Testbed bed, Protocol protocol) {
-        return new Load(bed, protocol, bed.mix(), bed.mix().connections(), 0, 0);
+    static Load full(Testbed testbed, Protocol protocol) {
+        return new Load(testbed, protocol, testbed.mix(), testbed.mix().connections(), 0, 0);
     }
 
     /// Returns the items of one connection. There is one item for each node, and that node is the item's preferred
     /// leader.
     private List<Item> itemsOf(int location, int connection) {
-        int size = bed.network().size();
+        int size = testbed.network().size();
         int first = (connection * size + location) * size;
         return IntStream.range(first, first + size)
-                .mapToObj(number -> bed.item(protocol, "", number))
+                .mapToObj(number -> testbed.item(protocol, "", number))
                 .toList();
     }
 
     Item hotItem() {
-        return bed.item(protocol, "hot", 0);
+        return testbed.item(protocol, "hot", 0);
     }
 
     /// Writes all keys once, so that reads find values and leaders are elected.
     void fill() throws IOException, InterruptedException {
-        int size = bed.network().size();
+        int size = testbed.network().size();
         var _ = Parallel.times(size * Math.max(connections, LIGHT_CONNECTIONS), number -> {
-            try (Client client = bed.client(number % size)) {
+            try (Client client = testbed.client(number % size)) {
                 Stream<Item> hot = number == 0 ? Stream.of(hotItem()) : Stream.empty();
                 return Stream.concat(hot, itemsOf(number % size, number / size).stream())
-                        .map(item -> client.write(item, bed.nextValue()))
+                        .map(item -> client.write(item, testbed.nextValue()))
                         .toList();
             }
         });
@@ -68,7 +68,7 @@ record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spaci
 
     /// Runs the load at all locations, and returns the recorded commands.
     List<Recorded> run(long millis) throws IOException, InterruptedException {
-        return run(IntStream.range(0, bed.network().size()).boxed().toList(), millis);
+        return run(IntStream.range(0, testbed.network().size()).boxed().toList(), millis);
     }
 
     /// Sends commands from the given locations for `millis`, and then waits for the last replies.
@@ -77,11 +77,11 @@ record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spaci
         long spacing = TimeUnit.MILLISECONDS.toNanos(spacingMillis);
         int count = locations.size() * connections;
         List<AtomicLong> numbers =
-                Stream.generate(AtomicLong::new).limit(bed.network().size()).toList();
+                Stream.generate(AtomicLong::new).limit(testbed.network().size()).toList();
         List<List<Recorded>> all = Parallel.times(count, number -> {
             Pause.until(start + spacing * number / count);
             int location = locations.get(number % locations.size());
-            return converse(
+            return runConnection(
                     location,
                     number / locations.size(),
                     numbers.get(location),
@@ -93,7 +93,7 @@ record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spaci
     /// Runs one connection until `endNanos`.
     ///
     /// @param numbers the counter that numbers the commands of the location
-    private List<Recorded> converse(int location, int connection, AtomicLong numbers, long endNanos)
+    private List<Recorded> runConnection(int location, int connection, AtomicLong numbers, long endNanos)
             throws InterruptedException {
         List<Item> items = itemsOf(location, connection);
         Item hot = hotItem();
@@ -102,12 +102,12 @@ record Load(Testbed bed, Protocol protocol, Mix mix, int connections, long spaci
         // Reads and writes cycle through the keys separately, so that both reach all leaders equally often.
         int reads = connection;
         int writes = connection;
-        try (Client client = bed.client(location)) {
+        try (Client client = testbed.client(location)) {
             while (System.nanoTime() - endNanos < 0) {
                 boolean isRead = mix.isRead(numbers.getAndIncrement());
                 Item own = items.get((isRead ? reads++ : writes++) % items.size());
                 Item item = 100 * random.nextDouble() < mix.contentionPercent() ? hot : own;
-                client.send(item, isRead ? null : bed.nextValue(), random.nextDouble() < tracedShare);
+                client.send(item, isRead ? null : testbed.nextValue(), random.nextDouble() < tracedShare);
                 recorded.add(client.receive());
                 Pause.until(recorded.getLast().sentNanos() + TimeUnit.MILLISECONDS.toNanos(spacingMillis));
             }

@@ -43,18 +43,18 @@ final class Measurements {
             MessageKind.USERS_COMPARED,
             MessageKind.ANNOUNCED);
 
-    private final Testbed bed;
+    private final Testbed testbed;
     private final List<Protocol> protocols;
     private final Durations durations;
     private final Progress progress;
     private final int locations;
 
-    Measurements(Testbed bed, List<Protocol> protocols, Durations durations, Progress progress) {
-        this.bed = bed;
+    Measurements(Testbed testbed, List<Protocol> protocols, Durations durations, Progress progress) {
+        this.testbed = testbed;
         this.protocols = List.copyOf(protocols);
         this.durations = durations;
         this.progress = progress;
-        this.locations = bed.network().size();
+        this.locations = testbed.network().size();
     }
 
     /// Returns the number of progress steps that [#run] reports.
@@ -67,10 +67,10 @@ final class Measurements {
         // elections.
         for (Protocol protocol : protocols) {
             progress.step("warming up " + protocol.word());
-            Load.full(bed, protocol).fill();
-            var _ = Load.full(bed, protocol).run(durations.warmUp());
+            Load.full(testbed, protocol).fill();
+            var _ = Load.full(testbed, protocol).run(durations.warmUp());
         }
-        bed.network().applyTo(bed.cluster().proxy());
+        testbed.network().applyTo(testbed.cluster().proxy());
         // Measure at full load first, so that the nodes learn the new round-trip times.
         List<FullLoad> fullLoads = new ArrayList<>();
         for (Protocol protocol : protocols) {
@@ -87,14 +87,14 @@ final class Measurements {
         List<Latencies> latencies = new ArrayList<>();
         for (Protocol protocol : protocols) {
             progress.step("latency of " + protocol.word());
-            latencies.add(new Latencies(bed, protocol, durations.latency()));
+            latencies.add(new Latencies(testbed, protocol, durations.latency()));
         }
         List<List<LabResult.Contended>> levels = new ArrayList<>();
         for (double percent : CONTENTION_PERCENTS) {
             progress.step("contention of " + Figures.exact(percent) + "%");
             levels.add(Parallel.map(protocols, protocol -> contended(protocol, percent)));
         }
-        bed.requireRunning();
+        testbed.requireRunning();
         return IntStream.range(0, protocols.size())
                 .mapToObj(i -> new LabResult.OfProtocol(
                         protocols.get(i),
@@ -111,7 +111,7 @@ final class Measurements {
     private List<LabResult.AtLocation> byLocation(Latencies latencies, FullLoad full, List<LabResult.Cost> costs) {
         return IntStream.range(0, locations)
                 .mapToObj(at -> new LabResult.AtLocation(
-                        bed.network().locations().get(at),
+                        testbed.network().locations().get(at),
                         latencies.of(at, true),
                         latencies.of(at, false),
                         full.locations().get(at),
@@ -123,11 +123,11 @@ final class Measurements {
 
     private FullLoad fullLoad(Protocol protocol) throws IOException, InterruptedException {
         List<Double> retriesBefore = Parallel.times(locations, node -> retries(protocol, node));
-        long cpuBefore = bed.cpuNanos();
-        List<Recorded> all = Load.full(bed, protocol).run(durations.throughput());
+        long cpuBefore = testbed.cpuNanos();
+        List<Recorded> all = Load.full(testbed, protocol).run(durations.throughput());
         long nanos = TimeUnit.MILLISECONDS.toNanos(durations.throughput());
         double cpuPercent = Figures.percent(
-                (double) (bed.cpuNanos() - cpuBefore),
+                (double) (testbed.cpuNanos() - cpuBefore),
                 (double) nanos * Runtime.getRuntime().availableProcessors());
         History history = new History(all);
         List<LabResult.Throughput> found = new ArrayList<>();
@@ -145,7 +145,7 @@ final class Measurements {
             // sum of the latencies gives the real duration.
             double seconds = here.stream().mapToDouble(Recorded::millis).sum()
                     / MILLIS_PER_SECOND
-                    / bed.mix().connections();
+                    / testbed.mix().connections();
             found.add(new LabResult.Throughput(
                     Figures.round(count(here, Recorded::isAcknowledged) / seconds),
                     Figures.percent(count(reads, history::isStale), reads.size()),
@@ -158,9 +158,9 @@ final class Measurements {
     /// Returns how often a node has retried a step because of a conflicting command on the same key.
     private double retries(Protocol protocol, int node) throws IOException, InterruptedException {
         return switch (protocol) {
-            case PAXOS -> bed.inspector().metric(node, "murmur_paxos_conflicts_total");
+            case PAXOS -> testbed.inspector().metric(node, "murmur_paxos_conflicts_total");
             case TWO_PHASE, THREE_PHASE ->
-                bed.inspector().metric(node, "murmur_transactions_total{outcome=\"retried\"}");
+                testbed.inspector().metric(node, "murmur_transactions_total{outcome=\"retried\"}");
             case ACTIVE, PASSIVE, RAFT -> 0;
         };
     }
@@ -178,18 +178,18 @@ final class Measurements {
             LongAdder messages = new LongAdder();
             LongAdder bytes = new LongAdder();
             long syncsBefore = syncs();
-            bed.cluster().proxy().observe(transit -> {
+            testbed.cluster().proxy().observe(transit -> {
                 long caused = transit.kinds().stream()
                         .filter(kind -> kind.audience() != Audience.ANYONE && !BACKGROUND.contains(kind))
                         .count();
                 messages.add(caused);
                 bytes.add(caused == 0 ? 0 : transit.bytes());
             });
-            double commands = Load.light(bed, protocol, bed.mix(), 0)
+            double commands = Load.light(testbed, protocol, testbed.mix(), 0)
                     .run(List.of(location), durations.cost())
                     .size();
             settle();
-            bed.cluster().proxy().observe(_ -> {});
+            testbed.cluster().proxy().observe(_ -> {});
             costs.add(new LabResult.Cost(
                     Figures.round(messages.sum() / commands),
                     Figures.round(bytes.sum() / commands),
@@ -199,13 +199,13 @@ final class Measurements {
     }
 
     private void settle() throws InterruptedException {
-        Pause.millis(SETTLE_MILLIS + Math.round(2 * bed.network().longestRoundTrip()));
+        Pause.millis(SETTLE_MILLIS + Math.round(2 * testbed.network().longestRoundTrip()));
     }
 
     private long syncs() throws IOException, InterruptedException {
         return Parallel.times(
                         locations,
-                        node -> bed.inspector().status(node, false).storage().syncs())
+                        node -> testbed.inspector().status(node, false).storage().syncs())
                 .stream()
                 .reduce(0L, Long::sum);
     }
@@ -217,7 +217,7 @@ final class Measurements {
         List<Map<Integer, Boolean>> seen = Parallel.times(2 * pairs, number -> {
             int writer = number % locations;
             int reader = (writer + 1 + number % pairs / locations) % locations;
-            return seenAtEachAge(bed.item(protocol, "fresh", number), writer, reader);
+            return seenAtEachAge(testbed.item(protocol, "fresh", number), writer, reader);
         });
         List<LabResult.Point> points = new ArrayList<>();
         for (int millis : AGES_MILLIS) {
@@ -238,11 +238,11 @@ final class Measurements {
     private Map<Integer, Boolean> seenAtEachAge(Item item, int writeAt, int readAt)
             throws IOException, InterruptedException {
         Map<Integer, Boolean> seen = new HashMap<>();
-        try (Client writer = bed.client(writeAt);
-                Client reader = bed.client(readAt)) {
+        try (Client writer = testbed.client(writeAt);
+                Client reader = testbed.client(readAt)) {
             reader.ping();
             for (int millis : AGES_MILLIS) {
-                Recorded write = writer.write(item, bed.nextValue());
+                Recorded write = writer.write(item, testbed.nextValue());
                 Pause.until(write.endNanos() + TimeUnit.MILLISECONDS.toNanos(millis));
                 Recorded read = reader.read(item);
                 if (write.isAcknowledged() && read.isAcknowledged()) {
@@ -256,8 +256,8 @@ final class Measurements {
     /// Measures one protocol with `percent` of the commands on the hot key. All protocols are measured at the same
     /// time.
     private LabResult.Contended contended(Protocol protocol, double percent) throws IOException, InterruptedException {
-        Mix mix = bed.mix().withContention(percent);
-        List<Recorded> all = Load.light(bed, protocol, mix, 0).run(durations.contention());
+        Mix mix = testbed.mix().withContention(percent);
+        List<Recorded> all = Load.light(testbed, protocol, mix, 0).run(durations.contention());
         return new LabResult.Contended(
                 percent,
                 Figures.round(

@@ -3,7 +3,7 @@ package io.murmur.lab;
 import io.murmur.bytes.ByteOrderMark;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -51,26 +51,26 @@ public final class RoundTripFile {
         return reader.network();
     }
 
-    private CommandFailed wrong(String sentence) {
-        return new CommandFailed(ExitCode.USAGE, file + ": " + sentence);
+    private CommandFailed usageError(String message) {
+        return new CommandFailed(ExitCode.USAGE, file + ": " + message);
     }
 
     private String text() throws CommandFailed {
         if (Files.isDirectory(file)) {
-            throw wrong("it is a directory; name a file in it");
+            throw usageError("it is a directory; name a file in it");
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(BYTES_MAX);
             if (in.read() >= 0) {
-                throw wrong("it has more than 1 MiB, so it is not a list of round trips");
+                throw usageError("it has more than 1 MiB, so it is not a list of round trips");
             }
             String text =
                     charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             return ByteOrderMark.removeAll(text).replace('\u00A0', ' ');
         } catch (CharacterCodingException otherEncoding) {
-            throw wrong("it is not text in UTF-8; save it as UTF-8");
+            throw usageError("it is not text in UTF-8; save it as UTF-8");
         } catch (IOException unreadable) {
-            throw new CommandFailed(ExitCode.USAGE, FileTrouble.sentence(unreadable));
+            throw new CommandFailed(ExitCode.USAGE, FileErrors.describe(unreadable));
         }
     }
 
@@ -83,15 +83,15 @@ public final class RoundTripFile {
 
     private void readLine(String line, String where) throws CommandFailed {
         if (line.length() > LINE_CHARS_MAX) {
-            throw wrong(where + " is too long for two locations and a round trip, such as: " + EXAMPLE);
+            throw usageError(where + " is too long for two locations and a round trip, such as: " + EXAMPLE);
         } else if (line.chars().anyMatch(character -> Character.isISOControl(character) && character != '\t')) {
-            throw wrong(where + " has control characters; save the file as plain text in UTF-8");
+            throw usageError(where + " has control characters; save the file as plain text in UTF-8");
         }
         List<String> fields = fieldsOf(line.replaceFirst("(^|\\s)#.*", "").strip());
         if (fields.isEmpty()) {
             return;
         } else if (fields.size() != FIELDS || fields.contains("")) {
-            throw wrong(where + " must have two locations and a round trip, such as: " + EXAMPLE
+            throw usageError(where + " must have two locations and a round trip, such as: " + EXAMPLE
                     + ". Write one pair per line, not a matrix, and decimals as in 18.5");
         }
         boolean isHeader = isFirstLine && fields.getLast().chars().noneMatch(Character::isDigit);
@@ -119,15 +119,15 @@ public final class RoundTripFile {
 
     private void add(List<String> pair, String time, String where) throws CommandFailed {
         if (pair.stream().anyMatch(name -> name.length() > NAME_CHARS_MAX)) {
-            throw wrong(where + " has a name of more than " + NAME_CHARS_MAX + " characters");
+            throw usageError(where + " has a name of more than " + NAME_CHARS_MAX + " characters");
         }
         try {
             double parsed = Amounts.millis(time.matches("[0-9.,]+") ? time + "ms" : time);
             if (millis.put(List.copyOf(pair), parsed) != null) {
-                throw wrong(where + " repeats the round trip from " + pair.getFirst() + " to " + pair.getLast());
+                throw usageError(where + " repeats the round trip from " + pair.getFirst() + " to " + pair.getLast());
             }
         } catch (IllegalArgumentException invalid) {
-            throw wrong(where + ": " + invalid.getMessage());
+            throw usageError(where + ": " + invalid.getMessage());
         }
         pair.stream()
                 .distinct()
@@ -144,7 +144,7 @@ public final class RoundTripFile {
                             + String.join(
                                     ", ",
                                     locations.stream().limit(2L * LOCATIONS_MAX).toList()) + ")";
-            throw wrong("it has " + found + "; the lab needs " + LOCATIONS_MIN + " to " + LOCATIONS_MAX
+            throw usageError("it has " + found + "; the lab needs " + LOCATIONS_MIN + " to " + LOCATIONS_MAX
                     + " locations, and a line for each pair, such as: " + EXAMPLE);
         }
         List<List<Double>> matrix = new ArrayList<>();
@@ -163,7 +163,7 @@ public final class RoundTripFile {
                 .filter(millis::containsKey)
                 .mapToDouble(pair -> millis.getOrDefault(pair, 0.0))
                 .average()
-                .orElseThrow(() -> wrong(
+                .orElseThrow(() -> usageError(
                         "it has no round trip between " + one + " and " + other + "; its locations are " + locations));
     }
 }

@@ -22,7 +22,7 @@ final class SteadyLoad {
 
     static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(125);
 
-    private final Testbed bed;
+    private final Testbed testbed;
     private final ExecutorService threads;
     private final List<Future<List<Recorded>>> locations = new ArrayList<>();
     private volatile List<Item> items;
@@ -31,11 +31,11 @@ final class SteadyLoad {
     /// Starts the load. Every second command is a read.
     ///
     /// @param items the items to read and write, which all locations share
-    SteadyLoad(Testbed bed, List<Item> items, long startNanos, ExecutorService threads) {
-        this.bed = bed;
+    SteadyLoad(Testbed testbed, List<Item> items, long startNanos, ExecutorService threads) {
+        this.testbed = testbed;
         this.items = List.copyOf(items);
         this.threads = threads;
-        IntStream.range(0, bed.network().size())
+        IntStream.range(0, testbed.network().size())
                 .forEach(at -> locations.add(threads.submit(() -> run(at, startNanos))));
     }
 
@@ -69,7 +69,7 @@ final class SteadyLoad {
             // has just written.
             int writer = isWrite ? location : location + 1;
             Item item = shared.get(
-                    (tick / 2 + writer * shared.size() / bed.network().size()) % shared.size());
+                    (tick / 2 + writer * shared.size() / testbed.network().size()) % shared.size());
             sent.add(threads.submit(() -> send(location, item, isWrite, idle)));
         }
         List<Recorded> recorded = new ArrayList<>();
@@ -81,8 +81,8 @@ final class SteadyLoad {
     }
 
     private Recorded send(int location, Item item, boolean isWrite, Queue<Client> idle) {
-        Client client = Objects.requireNonNullElseGet(idle.poll(), () -> bed.client(location));
-        Recorded recorded = isWrite ? client.write(item, bed.nextValue()) : client.read(item);
+        Client client = Objects.requireNonNullElseGet(idle.poll(), () -> testbed.client(location));
+        Recorded recorded = isWrite ? client.write(item, testbed.nextValue()) : client.read(item);
         idle.add(client);
         return recorded;
     }

@@ -48,14 +48,14 @@ final class Testbed implements AutoCloseable {
     /// Writes the configuration files. The nodes are not started until [#start] is called.
     ///
     /// @param program the command that runs `murmur`, to which arguments are appended
-    Testbed(Path folder, Network network, Mix mix, List<String> program, Map<String, String> environment)
+    Testbed(Path directory, Network network, Mix mix, List<String> program, Map<String, String> environment)
             throws IOException {
         this.network = network;
         this.mix = mix;
         List<DevNode> nodes = new ArrayList<>();
         for (int number = 1; number <= network.size(); number++) {
             nodes.add(DevNode.in(
-                    folder,
+                    directory,
                     number,
                     new DevNode.Ports(ports.next(nodes), ports.next(nodes), ports.next(nodes), ports.next(nodes))));
         }
@@ -86,7 +86,7 @@ final class Testbed implements AutoCloseable {
             while (!inspector.isReady(node) || !reachesAll(node)) {
                 requireRunning();
                 if (System.nanoTime() - deadline > 0) {
-                    throw new IOException(trouble(node, "has not become ready within two minutes"));
+                    throw new IOException(failureMessage(node, "has not become ready within two minutes"));
                 }
                 Pause.millis(POLL_MILLIS);
             }
@@ -102,15 +102,15 @@ final class Testbed implements AutoCloseable {
     void requireRunning() throws IOException {
         for (int node = 0; node < network.size(); node++) {
             if (!cluster.isAlive(node)) {
-                throw new IOException(trouble(node, "has ended"));
+                throw new IOException(failureMessage(node, "has ended"));
             }
         }
     }
 
-    private String trouble(int node, String what) {
+    private String failureMessage(int node, String what) {
         return "the node in " + network.locations().get(node) + " " + what + ". Its log ends with:\n  "
                 + String.join(
-                        "\n  ", Objects.requireNonNull(cluster.child(node)).lastWords());
+                        "\n  ", Objects.requireNonNull(cluster.child(node)).lastLogLines());
     }
 
     LocalCluster cluster() {

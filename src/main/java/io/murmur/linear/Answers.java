@@ -14,35 +14,35 @@ final class Answers {
 
     private Answers() {}
 
-    /// Returns whether the reply `told`, which a client received, is equivalent to the engine's reply `expected`.
-    static boolean fit(Reply expected, Reply told) {
+    /// Returns whether the reply `observed`, which a client received, is equivalent to the engine's reply `expected`.
+    static boolean fit(Reply expected, Reply observed) {
         return switch (expected) {
-            case Reply.Listing(var elements) -> {
-                List<Reply> others = elementsOf(told);
+            case Reply.Array(var elements) -> {
+                List<Reply> others = elementsOf(observed);
                 yield others != null && fitInOrder(elements, others);
             }
-            case Reply.Unordered(var elements) -> {
-                List<Reply> others = elementsOf(told);
+            case Reply.Set(var elements) -> {
+                List<Reply> others = elementsOf(observed);
                 yield others != null && fitInAnyOrder(elements, others, 1);
             }
-            case Reply.Pairs(var elements) -> {
-                List<Reply> others = elementsOf(told);
+            case Reply.Map(var elements) -> {
+                List<Reply> others = elementsOf(observed);
                 yield others != null && fitInAnyOrder(elements, others, 2);
             }
-            case Reply.Failure failure -> failure.equals(told);
-            case Reply.Null() -> isNothing(told);
-            case Reply.NoListing() -> isNothing(told);
-            case Reply.Whole(var value) -> told instanceof Reply.Whole(var other) && value == other;
-            case Reply.Truth(var value) -> told.equals(expected) || told.equals(Reply.number(value ? 1 : 0));
+            case Reply.Failure failure -> failure.equals(observed);
+            case Reply.Null() -> isNothing(observed);
+            case Reply.NullArray() -> isNothing(observed);
+            case Reply.Int(var value) -> observed instanceof Reply.Int(var other) && value == other;
+            case Reply.Bool(var value) -> observed.equals(expected) || observed.equals(Reply.number(value ? 1 : 0));
             case Reply.Bulk _, Reply.Simple _, Reply.Verbatim _, Reply.Real _ -> {
-                byte[] bytes = bytesOf(told);
+                byte[] bytes = bytesOf(observed);
                 yield bytes != null && Arrays.equals(bytes, bytesOf(expected));
             }
         };
     }
 
     static boolean isNothing(Reply reply) {
-        return reply instanceof Reply.Null || reply instanceof Reply.NoListing;
+        return reply instanceof Reply.Null || reply instanceof Reply.NullArray;
     }
 
     /// Returns the bytes of any kind of string reply, or null for other replies.
@@ -52,28 +52,28 @@ final class Answers {
             case Reply.Simple(var text) -> text.getBytes(StandardCharsets.UTF_8);
             case Reply.Verbatim(var text) -> text.getBytes(StandardCharsets.UTF_8);
             case Reply.Real real -> real.text().getBytes(StandardCharsets.UTF_8);
-            case Reply.Whole _,
-                    Reply.Truth _,
+            case Reply.Int _,
+                    Reply.Bool _,
                     Reply.Failure _,
                     Reply.Null _,
-                    Reply.NoListing _,
-                    Reply.Listing _,
-                    Reply.Unordered _,
-                    Reply.Pairs _ -> null;
+                    Reply.NullArray _,
+                    Reply.Array _,
+                    Reply.Set _,
+                    Reply.Map _ -> null;
         };
     }
 
     /// Returns the elements of a list, a set or a map, or null for other replies.
     static @Nullable List<Reply> elementsOf(Reply reply) {
         return switch (reply) {
-            case Reply.Listing(var elements) -> elements;
-            case Reply.Unordered(var elements) -> elements;
-            case Reply.Pairs(var elements) -> elements;
-            case Reply.Whole _,
-                    Reply.Truth _,
+            case Reply.Array(var elements) -> elements;
+            case Reply.Set(var elements) -> elements;
+            case Reply.Map(var elements) -> elements;
+            case Reply.Int _,
+                    Reply.Bool _,
                     Reply.Failure _,
                     Reply.Null _,
-                    Reply.NoListing _,
+                    Reply.NullArray _,
                     Reply.Bulk _,
                     Reply.Simple _,
                     Reply.Verbatim _,
@@ -81,12 +81,12 @@ final class Answers {
         };
     }
 
-    private static boolean fitInOrder(List<Reply> expected, List<Reply> told) {
-        if (expected.size() != told.size()) {
+    private static boolean fitInOrder(List<Reply> expected, List<Reply> observed) {
+        if (expected.size() != observed.size()) {
             return false;
         }
         for (int i = 0; i < expected.size(); i++) {
-            if (!fit(expected.get(i), told.get(i))) {
+            if (!fit(expected.get(i), observed.get(i))) {
                 return false;
             }
         }
@@ -96,13 +96,13 @@ final class Answers {
     /// Compares two lists as multisets.
     ///
     /// @param width the number of consecutive elements that form one entry: 1 for sets and 2 for maps
-    private static boolean fitInAnyOrder(List<Reply> expected, List<Reply> told, int width) {
-        if (expected.size() != told.size()) {
+    private static boolean fitInAnyOrder(List<Reply> expected, List<Reply> observed, int width) {
+        if (expected.size() != observed.size()) {
             return false;
         }
         List<List<Reply>> left = new ArrayList<>();
-        for (int i = 0; i < told.size(); i += width) {
-            left.add(told.subList(i, i + width));
+        for (int i = 0; i < observed.size(); i += width) {
+            left.add(observed.subList(i, i + width));
         }
         for (int i = 0; i < expected.size(); i += width) {
             List<Reply> one = expected.subList(i, i + width);

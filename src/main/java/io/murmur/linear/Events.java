@@ -22,9 +22,9 @@ final class Events {
     final int[][] keys;
     /// For an operation without a reply, the first such operation with identical commands. For other operations,
     /// their own number.
-    final int[] twins;
+    final int[] firstEquivalent;
     /// For each operation, whether its reply proves that it changed nothing.
-    final boolean[] areIdle;
+    final boolean[] changedNothing;
     private final int[] events;
 
     Events(List<Operation> unordered, Model model) {
@@ -32,16 +32,16 @@ final class Events {
                 .sorted(Comparator.comparingLong(Operation::sentNanos))
                 .toList();
         keys = new int[operations.size()][];
-        twins = new int[operations.size()];
-        areIdle = new boolean[operations.size()];
+        firstEquivalent = new int[operations.size()];
+        changedNothing = new boolean[operations.size()];
         List<Event> sorted = new ArrayList<>();
         Map<String, Integer> unanswered = new HashMap<>();
         for (int i = 0; i < keys.length; i++) {
             Operation operation = operations.get(i);
-            keys[i] = Facts.keysOf(operation).stream().mapToInt(model::placeOf).toArray();
-            areIdle[i] = Facts.changedNothing(operation);
+            keys[i] = Facts.keysOf(operation).stream().mapToInt(model::indexOf).toArray();
+            changedNothing[i] = Facts.changedNothing(operation);
             int number = i;
-            twins[i] = operation.isAnswered() ? i : unanswered.computeIfAbsent(textOf(operation), _ -> number);
+            firstEquivalent[i] = operation.isAnswered() ? i : unanswered.computeIfAbsent(textOf(operation), _ -> number);
             sorted.add(new Event(operation.sentNanos(), i, false));
             if (operation.isAnswered()) {
                 sorted.add(new Event(operation.endNanos(), i, true));

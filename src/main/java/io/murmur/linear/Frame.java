@@ -20,7 +20,7 @@ final class Frame {
     /// A hash of the set of placed operations: the sum of their random numbers.
     final long placed;
     /// The keys that are responsible for the failures from this frame on. The search uses them to backjump.
-    final BitSet blame = new BitSet();
+    final BitSet conflictKeys = new BitSet();
     /// Whether a choice was skipped because an earlier frame covers an equivalent order. The failure of such a
     /// frame must not be cached.
     boolean isPartial;
@@ -28,7 +28,7 @@ final class Frame {
     int chosen = NONE;
 
     /// The operation that this frame tries first.
-    final int favourite;
+    final int preferred;
     private int first;
     private boolean triedDue;
     private int @Nullable [] others;
@@ -38,7 +38,7 @@ final class Frame {
     Frame(int event, int due, int first, State state, int trail, int burst, long placed) {
         this.event = event;
         this.due = due;
-        this.favourite = first;
+        this.preferred = first;
         this.first = first;
         this.state = state;
         this.trail = trail;

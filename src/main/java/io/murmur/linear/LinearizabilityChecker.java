@@ -45,17 +45,17 @@ public final class LinearizabilityChecker {
             }
             Failure failure = new Projections(group).find(runsMax);
             Search search = new Search(group, runsMax);
-            Search.Result result = failure == null ? search.run() : Search.Result.NOT_THERE;
+            Search.Result result = failure == null ? search.run() : Search.Result.NO_ORDER;
             if (result == Search.Result.UNDECIDED) {
                 undecided.add(reason(group, search));
-            } else if (result == Search.Result.NOT_THERE) {
+            } else if (result == Search.Result.NO_ORDER) {
                 Failure found = failure == null ? new Failure(group, search) : failure;
                 others += earliest == null ? 0 : 1;
                 earliest = earliest == null || found.nanos() < earliest.nanos() ? found : earliest;
             }
         }
         if (earliest != null) {
-            return Stretch.of(earliest, others);
+            return Counterexample.of(earliest, others);
         }
         return undecided.isEmpty() ? new Verdict.Right() : new Verdict.Undecided(undecided);
     }

@@ -27,24 +27,24 @@ final class Model {
 
     static final Engine ENGINE = new Engine(VALUE_BYTES_MAX);
 
-    private final Map<Key, Integer> places = new HashMap<>();
+    private final Map<Key, Integer> indexes = new HashMap<>();
     private @Nullable Operation expiring;
     private long runs;
 
     /// @param operations all operations that will be run
     Model(List<Operation> operations) {
         for (Operation operation : operations) {
-            Facts.keysOf(operation).forEach(key -> places.putIfAbsent(key, places.size()));
+            Facts.keysOf(operation).forEach(key -> indexes.putIfAbsent(key, indexes.size()));
         }
     }
 
     /// Returns the initial state, in which no key exists.
     State start() {
-        return State.empty(places.size());
+        return State.empty(indexes.size());
     }
 
-    int placeOf(Key key) {
-        return Objects.requireNonNull(places.get(key));
+    int indexOf(Key key) {
+        return Objects.requireNonNull(indexes.get(key));
     }
 
     /// Returns the number of times that an operation was run.
@@ -63,39 +63,39 @@ final class Model {
     @Nullable
     State run(State before, Operation operation) {
         runs++;
-        Workspace workspace = new Workspace(key -> before.at(placeOf(key)), 0);
+        Workspace workspace = new Workspace(key -> before.at(indexOf(key)), 0);
         List<Reply> answers = new ArrayList<>(operation.commands().size());
-        boolean ends = false;
+        boolean setsExpiry = false;
         for (Request command : operation.commands()) {
             answers.add(ENGINE.run(command, workspace, Client.in(0)));
-            ends |= workspace.changes().values().stream().anyMatch(item -> item != null && item.expires());
+            setsExpiry |= workspace.changes().values().stream().anyMatch(item -> item != null && item.expires());
         }
         // Within a transaction, an expiry may already affect the replies of later commands.
-        boolean isTimeless = !ends || !operation.isTransaction();
+        boolean isTimeless = !setsExpiry || !operation.isTransaction();
         if (isTimeless && !fits(operation, answers)) {
             return null;
-        } else if (ends) {
+        } else if (setsExpiry) {
             expiring = operation;
             return null;
         }
         State after = before;
         for (Map.Entry<Key, @Nullable Item> change : workspace.changes().entrySet()) {
-            after = after.with(placeOf(change.getKey()), change.getValue());
+            after = after.with(indexOf(change.getKey()), change.getValue());
         }
         return after;
     }
 
     private static boolean fits(Operation operation, List<Reply> answers) {
-        Reply answer = operation.isTransaction() ? new Reply.Listing(answers) : answers.getFirst();
-        return !(operation.outcome() instanceof Operation.Outcome.Answered(_, var told))
-                || Answers.fit(answer, told);
+        Reply answer = operation.isTransaction() ? new Reply.Array(answers) : answers.getFirst();
+        return !(operation.outcome() instanceof Operation.Outcome.Answered(_, var observed))
+                || Answers.fit(answer, observed);
     }
 
     /// Returns the values of the keys of `operation` as readable text.
     String textOf(State state, Operation operation) {
         StringJoiner text = new StringJoiner(", ");
         for (Key key : Facts.keysOf(operation)) {
-            Item item = state.at(placeOf(key));
+            Item item = state.at(indexOf(key));
             String content = item == null
                     ? "nothing"
                     : Texts.quoted(item.content().value().bytes());

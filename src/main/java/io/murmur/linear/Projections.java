@@ -46,7 +46,7 @@ final class Projections {
         for (Set<Key> keys : parts) {
             List<Operation> projected = projectedOn(keys);
             Search search = new Search(projected, runsMax - runs);
-            if (!projected.isEmpty() && search.run() == Search.Result.NOT_THERE) {
+            if (!projected.isEmpty() && search.run() == Search.Result.NO_ORDER) {
                 return new Failure(projected, search);
             }
             runs += search.runs();
@@ -85,7 +85,7 @@ final class Projections {
             } else if (!commands.isEmpty()) {
                 Operation.Outcome outcome = all.isEmpty()
                         ? new Operation.Outcome.Unanswered()
-                        : new Operation.Outcome.Answered(operation.endNanos(), new Reply.Listing(answers));
+                        : new Operation.Outcome.Answered(operation.endNanos(), new Reply.Array(answers));
                 projected.add(new Operation(operation.client(), commands, true, operation.sentNanos(), outcome));
             }
         }

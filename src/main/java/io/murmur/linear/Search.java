@@ -31,7 +31,7 @@ final class Search {
 
     enum Result {
         FOUND,
-        NOT_THERE,
+        NO_ORDER,
         /// The budget was used up, or the result depends on a key that expires.
         UNDECIDED
     }
@@ -53,7 +53,7 @@ final class Search {
     /// The most recent choices, keyed by the event and the position among the choices at that event.
     private final Map<Long, Integer> preferred = new HashMap<>();
     private final boolean[] isPlaced;
-    private final long[] marks;
+    private final long[] operationHashes;
     private final OpenOperations answered;
     private final OpenOperations unanswered;
     /// The undo trail. The entry 2n means that operation n was sent, and 2n + 1 that it was placed.
@@ -73,17 +73,17 @@ final class Search {
         model = new Model(operations);
         events = new Events(operations, model);
         isPlaced = new boolean[operations.size()];
-        marks = new SplittableRandom(operations.size()).longs(operations.size()).toArray();
+        operationHashes = new SplittableRandom(operations.size()).longs(operations.size()).toArray();
         answered = new OpenOperations(operations.size());
         unanswered = new OpenOperations(operations.size());
         state = model.start();
     }
 
     Result run() {
-        while (goOn()) {
+        while (advance()) {
             open();
             if (!choose()) {
-                return model.runs() > runsMax || model.expiring() != null ? Result.UNDECIDED : Result.NOT_THERE;
+                return model.runs() > runsMax || model.expiring() != null ? Result.UNDECIDED : Result.NO_ORDER;
             }
         }
         return Result.FOUND;
@@ -104,7 +104,7 @@ final class Search {
 
     /// Returns the first of `candidates` after which [#latest] would have fitted, or null.
     @Nullable
-    Operation fitsBehind(List<Operation> candidates) {
+    Operation fitsAfter(List<Operation> candidates) {
         for (Operation candidate : candidates) {
             for (State found : latestStates) {
                 State after = model.run(found, candidate.with(new Operation.Outcome.Unanswered()));
@@ -130,13 +130,13 @@ final class Search {
     /// Advances through the events until it reaches the reply to an operation that is not placed.
     ///
     /// @return false at the end of the history
-    private boolean goOn() {
+    private boolean advance() {
         for (; event < events.size(); event++) {
             int operation = events.operationAt(event);
             if (!events.isAnswerAt(event)) {
                 openOf(operation).append(operation);
                 record(operation * 2);
-                placeIfIdle(operation);
+                placeIfChangesNothing(operation);
             } else if (!isPlaced[operation]) {
                 return true;
             }
@@ -156,8 +156,8 @@ final class Search {
     }
 
     /// Places the operation if it changes nothing and its reply fits the current state.
-    private void placeIfIdle(int operation) {
-        if (events.areIdle[operation] && model.run(state, events.operations.get(operation)) != null) {
+    private void placeIfChangesNothing(int operation) {
+        if (events.changedNothing[operation] && model.run(state, events.operations.get(operation)) != null) {
             place(operation);
         }
     }
@@ -165,7 +165,7 @@ final class Search {
     private void place(int operation) {
         openOf(operation).remove(operation);
         isPlaced[operation] = true;
-        placed += marks[operation];
+        placed += operationHashes[operation];
         record(operation * 2 + 1);
     }
 
@@ -193,7 +193,7 @@ final class Search {
         BitSet known = failed.get(pointOf(frames.getLast()));
         if (known != null) {
             frames.removeLast();
-            goBack((BitSet) known.clone());
+            backjump((BitSet) known.clone());
         }
         while (!frames.isEmpty() && model.runs() <= runsMax) {
             Frame frame = frames.getLast();
@@ -205,8 +205,8 @@ final class Search {
             } else if (frame.needsOthers()) {
                 frame.setOthers(othersOf(frame));
             } else {
-                giveUp(frame, frame.blame);
-                goBack((BitSet) frame.blame.clone());
+                popFailed(frame, frame.conflictKeys);
+                backjump((BitSet) frame.conflictKeys.clone());
             }
         }
         return false;
@@ -221,9 +221,9 @@ final class Search {
         if (next == null && operation == frame.due && frame.event == latest && latestStates.size() < STATES_MAX) {
             latestStates.add(frame.state);
         }
-        boolean isInVain =
+        boolean hasNoEffect =
                 frame.state.equals(next) && !events.operations.get(operation).isAnswered();
-        if (next == null || isInVain || isPointless(frame, operation, next)) {
+        if (next == null || hasNoEffect || isPointless(frame, operation, next)) {
             return false;
         }
         frame.chosen = operation;
@@ -235,14 +235,14 @@ final class Search {
         place(operation);
         state = next;
         for (int other = answered.first(); other != answered.end(); other = answered.after(other)) {
-            if (meet(events.keys[operation], events.keys[other])) {
-                placeIfIdle(other);
+            if (shareKey(events.keys[operation], events.keys[other])) {
+                placeIfChangesNothing(other);
             }
         }
         return true;
     }
 
-    private static boolean meet(int[] some, int[] others) {
+    private static boolean shareKey(int[] some, int[] others) {
         for (int key : some) {
             for (int other : others) {
                 if (key == other) {
@@ -267,7 +267,7 @@ final class Search {
                         || (operation == frame.due && next.equals(model.run(without, earlier))));
         if (isPointless) {
             frame.isPartial = true;
-            mark(frame.blame, before.chosen);
+            mark(frame.conflictKeys, before.chosen);
         }
         return isPointless;
     }
@@ -289,11 +289,11 @@ final class Search {
             reach(answered, keys);
             reach(unanswered, keys);
         } while (keys.cardinality() > before);
-        frame.blame.or(keys);
-        Set<Integer> twins = new HashSet<>(List.of(events.twins[frame.due]));
-        twins.add(events.twins[frame.favourite]);
+        frame.conflictKeys.or(keys);
+        Set<Integer> twins = new HashSet<>(List.of(events.firstEquivalent[frame.due]));
+        twins.add(events.firstEquivalent[frame.preferred]);
         return IntStream.concat(touching(answered, keys), touching(unanswered, keys))
-                .filter(operation -> twins.add(events.twins[operation]))
+                .filter(operation -> twins.add(events.firstEquivalent[operation]))
                 .toArray();
     }
 
@@ -321,31 +321,32 @@ final class Search {
     }
 
     /// Records that no valid order continues from `frame`, which must be the top frame, and pops it.
-    private void giveUp(Frame frame, BitSet blame) {
+    private void popFailed(Frame frame, BitSet conflictKeys) {
         if (!frame.isPartial && failed.size() < FAILED_MAX) {
-            failed.put(pointOf(frame), (BitSet) blame.clone());
+            failed.put(pointOf(frame), (BitSet) conflictKeys.clone());
         }
         frames.removeLast();
     }
 
-    /// Backtracks to the latest choice that involves the keys in `blame`.
-    private void goBack(BitSet blame) {
+    /// Backtracks to the latest choice that involves the keys in `conflictKeys`.
+    private void backjump(BitSet conflictKeys) {
         while (!frames.isEmpty()) {
             Frame frame = frames.getLast();
-            boolean matters = takeBack(frame, blame);
+            boolean matters = undo(frame, conflictKeys);
             if (matters) {
-                frame.blame.or(blame);
+                frame.conflictKeys.or(conflictKeys);
                 return;
             }
-            giveUp(frame, blame);
+            popFailed(frame, conflictKeys);
         }
     }
 
     /// Undoes everything that has happened since `frame` was created.
     ///
-    /// @param blame the keys that caused the failure. The keys of each undone operation that touches them are added
+    /// @param conflictKeys the keys that caused the failure. The keys of each undone operation that touches them are
+    ///     added
     /// @return whether the operation chosen in `frame` touches these keys
-    private boolean takeBack(Frame frame, BitSet blame) {
+    private boolean undo(Frame frame, BitSet conflictKeys) {
         boolean matters = false;
         while (trailLength > frame.trail) {
             int change = trail[--trailLength];
@@ -356,9 +357,9 @@ final class Search {
             }
             openOf(operation).putBack(operation);
             isPlaced[operation] = false;
-            placed -= marks[operation];
-            if (touches(operation, blame)) {
-                mark(blame, operation);
+            placed -= operationHashes[operation];
+            if (touches(operation, conflictKeys)) {
+                mark(conflictKeys, operation);
                 matters = operation == frame.chosen;
             }
         }

@@ -26,18 +26,18 @@ final class Texts {
 
     static String of(Reply reply) {
         return switch (reply) {
-            case Reply.Whole(var value) -> Long.toString(value);
-            case Reply.Truth(var value) -> Boolean.toString(value);
-            case Reply.Failure(var code, var sentence) -> "(error) " + code + " " + sentence;
+            case Reply.Int(var value) -> Long.toString(value);
+            case Reply.Bool(var value) -> Boolean.toString(value);
+            case Reply.Failure(var code, var message) -> "(error) " + code + " " + message;
             case Reply.Null() -> "nil";
-            case Reply.NoListing() -> "nil";
+            case Reply.NullArray() -> "nil";
             case Reply.Simple(var text) -> text;
             case Reply.Verbatim(var text) -> text;
             case Reply.Real real -> real.text();
             case Reply.Bulk bulk -> quoted(bulk.bytes());
-            case Reply.Listing(var elements) -> listed(elements);
-            case Reply.Unordered(var elements) -> listed(elements);
-            case Reply.Pairs(var elements) -> listed(elements);
+            case Reply.Array(var elements) -> listed(elements);
+            case Reply.Set(var elements) -> listed(elements);
+            case Reply.Map(var elements) -> listed(elements);
         };
     }
 

@@ -54,8 +54,8 @@ final class WrongText {
     }
 
     private static String[] row(Operation operation, boolean isMarked) {
-        String answer = operation.outcome() instanceof Operation.Outcome.Answered(_, var told)
-                ? Texts.of(told)
+        String answer = operation.outcome() instanceof Operation.Outcome.Answered(_, var reply)
+                ? Texts.of(reply)
                 : "no answer";
         return new String[] {
             Long.toString(operation.sentNanos()),

@@ -47,20 +47,20 @@ public final class FrameLinks implements AutoCloseable {
     private static final int SILENCE_SECONDS_MAX = 10;
     /// The limits of the write buffer, for a node that does not read. At the upper mark, frames are rejected until
     /// the buffer has drained to the lower mark.
-    private static final WriteBufferWaterMark WAITING = new WriteBufferWaterMark(4 << 20, 8 << 20);
+    private static final WriteBufferWaterMark WRITE_BUFFER_LIMITS = new WriteBufferWaterMark(4 << 20, 8 << 20);
     private static final long CLOSE_MILLIS_MAX = 1_000;
     /// How long a connection is kept that may lead to the wrong node. DNS returns the old address of a moved node
     /// for about this long.
-    private static final long DOUBTFUL_MILLIS_MAX = 30_000;
+    private static final long UNVERIFIED_MILLIS_MAX = 30_000;
 
     private final EventLoopGroup loop;
     private final Channel listener;
     private final ChannelGroup connections;
     private final Bootstrap bootstrap;
     private final @Nullable NodeTls tls;
-    private final long doubtfulMillisMax;
+    private final long unverifiedMillisMax;
     private final Map<String, Link> links;
-    private final Map<String, Link> attempts = new ConcurrentHashMap<>();
+    private final Map<String, Link> trialLinks = new ConcurrentHashMap<>();
 
     private volatile boolean isOccupied;
 
@@ -70,20 +70,20 @@ public final class FrameLinks implements AutoCloseable {
             ChannelGroup connections,
             Map<String, Link> links,
             @Nullable NodeTls tls,
-            long doubtfulMillisMax) {
+            long unverifiedMillisMax) {
         this.loop = loop;
         this.listener = listener;
         this.connections = connections;
         this.links = links;
         this.tls = tls;
-        this.doubtfulMillisMax = doubtfulMillisMax;
+        this.unverifiedMillisMax = unverifiedMillisMax;
         this.bootstrap = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
-                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WAITING)
+                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_LIMITS)
                 .option(ChannelOption.MESSAGE_SIZE_ESTIMATOR, new FrameSizes())
                 .handler(new Outgoing(connections));
     }
@@ -107,14 +107,14 @@ public final class FrameLinks implements AutoCloseable {
     /// @throws IOException when the address cannot be bound
     public static FrameLinks listen(String host, int port, Rules rules, Supplier<Consumer<Frame>> intakes)
             throws IOException {
-        return listen(host, port, rules, intakes, DOUBTFUL_MILLIS_MAX);
+        return listen(host, port, rules, intakes, UNVERIFIED_MILLIS_MAX);
     }
 
     /// Starts to listen, with a custom time limit for tests.
     ///
-    /// @param doubtfulMillisMax how long a connection is kept that may lead to the wrong node
+    /// @param unverifiedMillisMax how long a connection is kept that may lead to the wrong node
     static FrameLinks listen(
-            String host, int port, Rules rules, Supplier<Consumer<Frame>> intakes, long doubtfulMillisMax)
+            String host, int port, Rules rules, Supplier<Consumer<Frame>> intakes, long unverifiedMillisMax)
             throws IOException {
         EventLoopGroup loop =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("murmur-links"), NioIoHandler.newFactory());
@@ -138,7 +138,7 @@ public final class FrameLinks implements AutoCloseable {
                             + bound.cause().getMessage(),
                     bound.cause());
         }
-        return new FrameLinks(loop, bound.channel(), connections, links, rules.tls(), doubtfulMillisMax);
+        return new FrameLinks(loop, bound.channel(), connections, links, rules.tls(), unverifiedMillisMax);
     }
 
     /// Returns the port on which this node listens.
@@ -193,14 +193,14 @@ public final class FrameLinks implements AutoCloseable {
     /// @param boot the boot number of the node's process; a connection to an earlier process is replaced
     /// @param ended called when the process has closed the connection and refuses new ones
     public void reach(String node, long boot, Place place, Runnable ended) {
-        links.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, false, doubtfulMillisMax))
+        links.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, false, unverifiedMillisMax))
                 .reach(boot, place, ended);
     }
 
     /// Sends a frame to an address at which a node may accept direct connections, although it has not announced
     /// that. The first frames are lost while the connection is being opened.
     public void tryToSend(String node, Place place, Frame frame) {
-        Link link = attempts.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, true, doubtfulMillisMax));
+        Link link = trialLinks.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, true, unverifiedMillisMax));
         link.reach(0, place, () -> {});
         var _ = link.send(frame);
     }
@@ -226,10 +226,10 @@ public final class FrameLinks implements AutoCloseable {
         // process has ended. The kernel closes it in the next iteration of the event loop, which begins before a
         // scheduled task runs.
         listener.close().awaitUninterruptibly();
-        Runnable rest = () -> {
+        Runnable closeConnections = () -> {
             var _ = connections.close();
         };
-        loop.schedule(rest, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
+        loop.schedule(closeConnections, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
         end(loop);
     }
 

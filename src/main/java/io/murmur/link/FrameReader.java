@@ -23,7 +23,7 @@ final class FrameReader extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
         if (!body.isReadable()) {
-            var _ = context.writeAndFlush(LinkHeartbeat.SIGN);
+            var _ = context.writeAndFlush(LinkHeartbeat.PING);
             return;
         }
         byte[] bytes = new byte[body.readableBytes()];

@@ -34,26 +34,26 @@ final class Link {
     private final Bootstrap bootstrap;
     private final @Nullable NodeTls tls;
     private final boolean isTrial;
-    private final long doubtfulMillisMax;
+    private final long unverifiedMillisMax;
     private volatile @Nullable Channel channel;
     private volatile boolean isPaused;
     private volatile long pausedUntilNanos;
     private long boot;
     private boolean connecting;
-    private boolean complained;
+    private boolean hasWarned;
 
     /// Creates a closed link.
     ///
     /// @param name the name of the node, for the log
     /// @param tls encrypts the connection; null if it is not encrypted
     /// @param isTrial whether the node has not announced that it accepts links at this address
-    /// @param doubtfulMillisMax how long a connection is kept that may lead to the wrong node
-    Link(String name, Bootstrap bootstrap, @Nullable NodeTls tls, boolean isTrial, long doubtfulMillisMax) {
+    /// @param unverifiedMillisMax how long a connection is kept that may lead to the wrong node
+    Link(String name, Bootstrap bootstrap, @Nullable NodeTls tls, boolean isTrial, long unverifiedMillisMax) {
         this.name = name;
         this.bootstrap = bootstrap;
         this.tls = tls;
         this.isTrial = isTrial;
-        this.doubtfulMillisMax = doubtfulMillisMax;
+        this.unverifiedMillisMax = unverifiedMillisMax;
     }
 
     /// See [FrameLinks#send].
@@ -73,7 +73,7 @@ final class Link {
         Channel open = channel;
         LinkHeartbeat heartbeat = open == null ? null : open.pipeline().get(LinkHeartbeat.class);
         if (heartbeat != null) {
-            heartbeat.excuse();
+            heartbeat.markAlive();
         }
     }
 
@@ -96,9 +96,9 @@ final class Link {
     }
 
     /// See [FrameLinks#reach].
-    void reach(long bootNow, FrameLinks.Place place, Runnable ended) {
+    void reach(long currentBoot, FrameLinks.Place place, Runnable ended) {
         synchronized (this) {
-            if (connecting || (isOpen() && boot == bootNow)) {
+            if (connecting || (isOpen() && boot == currentBoot)) {
                 return;
             }
             connecting = true;
@@ -108,15 +108,15 @@ final class Link {
             var _ = before.close();
         }
         // Resolving a host name may take seconds.
-        Thread.startVirtualThread(() -> connect(bootNow, place, ended));
+        Thread.startVirtualThread(() -> connect(currentBoot, place, ended));
     }
 
-    private void connect(long bootNow, FrameLinks.Place place, Runnable ended) {
+    private void connect(long currentBoot, FrameLinks.Place place, Runnable ended) {
         InetSocketAddress where = new InetSocketAddress(place.host(), place.port());
-        InetSocketAddress said = addressed(place);
+        InetSocketAddress announced = announcedAddress(place);
         // DNS may still return an old address, which may belong to another node by now.
-        boolean isElsewhere = said != null && !said.equals(where);
-        Attempt attempt = new Attempt(bootNow, where, said, ended, isTrial || isElsewhere);
+        boolean isElsewhere = announced != null && !announced.equals(where);
+        Attempt attempt = new Attempt(currentBoot, where, announced, ended, isTrial || isElsewhere);
         if (where.isUnresolved()) {
             // Netty would resolve the name again, on the thread of all links.
             notConnected(attempt, new UnknownHostException("the name has no address"));
@@ -127,7 +127,7 @@ final class Link {
 
     /// Returns the IP address that the node has announced, or null if there is no valid one. The result keeps the
     /// host name, which is needed to check the certificate.
-    private static @Nullable InetSocketAddress addressed(FrameLinks.Place place) {
+    private static @Nullable InetSocketAddress announcedAddress(FrameLinks.Place place) {
         String address = place.address();
         try {
             return address == null
@@ -143,21 +143,21 @@ final class Link {
 
     /// An attempt to connect to one process.
     ///
-    /// @param otherwise the address to try if `where` is unreachable; null if there is none
-    /// @param isDetour whether another node may be listening at `where`
+    /// @param fallback the address to try if `where` is unreachable; null if there is none
+    /// @param isUnverified whether another node may be listening at `where`
     private record Attempt(
             long boot,
             InetSocketAddress where,
-            @Nullable InetSocketAddress otherwise,
+            @Nullable InetSocketAddress fallback,
             Runnable ended,
-            boolean isDetour) {}
+            boolean isUnverified) {}
 
     private void notConnected(Attempt attempt, Throwable cause) {
-        InetSocketAddress otherwise = attempt.otherwise();
-        if (otherwise == null || otherwise.equals(attempt.where())) {
+        InetSocketAddress fallback = attempt.fallback();
+        if (fallback == null || fallback.equals(attempt.where())) {
             failed(attempt.where(), cause);
         } else {
-            open(new Attempt(attempt.boot(), otherwise, null, attempt.ended(), true), tls != null);
+            open(new Attempt(attempt.boot(), fallback, null, attempt.ended(), true), tls != null);
         }
     }
 
@@ -196,16 +196,16 @@ final class Link {
             channel = fresh;
             boot = attempt.boot();
             connecting = false;
-            complained = false;
+            hasWarned = false;
         }
         LOG.debug("Frames for {} use a direct link", name);
         fresh.closeFuture().addListener(_ -> probe(fresh, attempt, 0));
-        if (attempt.isDetour()) {
+        if (attempt.isUnverified()) {
             // The next heartbeat reopens the link. By then the host name resolves to the right node.
             Runnable end = () -> {
                 var _ = fresh.close();
             };
-            var _ = fresh.eventLoop().schedule(end, doubtfulMillisMax, TimeUnit.MILLISECONDS);
+            var _ = fresh.eventLoop().schedule(end, unverifiedMillisMax, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -235,8 +235,8 @@ final class Link {
 
     private synchronized void failed(InetSocketAddress where, Throwable cause) {
         connecting = false;
-        if (!complained && !isTrial) {
-            complained = true;
+        if (!hasWarned && !isTrial) {
+            hasWarned = true;
             LOG.warn(
                     "{} cannot be reached at {} (its murmur.ports.links): {}. Messages to that node go through"
                             + " murmur.ports.internal instead, which takes more CPU time",

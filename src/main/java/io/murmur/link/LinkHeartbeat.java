@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
 
     /// The heartbeat: an empty frame, to which the other end replies with another empty frame.
-    static final Frame SIGN = Frame.ofOwned(new byte[0]);
+    static final Frame PING = Frame.ofOwned(new byte[0]);
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkHeartbeat.class);
     private static final long EVERY_MILLIS = 1_000;
@@ -26,40 +26,40 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     private static final int UNANSWERED_MAX = 3;
 
     private final AtomicInteger unanswered = new AtomicInteger();
-    private @Nullable ScheduledFuture<?> asking;
+    private @Nullable ScheduledFuture<?> pingTask;
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        asking = context.executor()
-                .scheduleWithFixedDelay(() -> ask(context), EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        pingTask = context.executor()
+                .scheduleWithFixedDelay(() -> ping(context), EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void ask(ChannelHandlerContext context) {
+    private void ping(ChannelHandlerContext context) {
         if (unanswered.getAndIncrement() >= UNANSWERED_MAX) {
             LOG.info(
                     "Closing the link to {}: heartbeats get no reply",
                     context.channel().remoteAddress());
             var _ = context.close();
         } else {
-            var _ = context.writeAndFlush(SIGN);
+            var _ = context.writeAndFlush(PING);
         }
     }
 
     /// Treats any received data as a reply, because the other end sends nothing else.
     @Override
-    protected void channelRead0(ChannelHandlerContext context, ByteBuf signs) {
-        excuse();
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf replies) {
+        markAlive();
     }
 
     /// Resets the count of missed replies, because the other end is known to be alive. May be called from any
     /// thread.
-    void excuse() {
+    void markAlive() {
         unanswered.set(0);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        ScheduledFuture<?> task = asking;
+        ScheduledFuture<?> task = pingTask;
         if (task != null) {
             task.cancel(false);
         }

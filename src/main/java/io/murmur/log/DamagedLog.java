@@ -10,8 +10,8 @@ public final class DamagedLog extends IOException {
     private final String file;
     private final long position;
 
-    DamagedLog(String file, long position, String fault) {
-        super("the log is damaged: " + file + ", byte " + position + ": " + fault
+    DamagedLog(String file, long position, String problem) {
+        super("the log is damaged: " + file + ", byte " + position + ": " + problem
                 + ". Nothing was changed. If files of the log were moved or replaced, restore them."
  + " Otherwise this node has lost data that it had acknowledged, and must fetch all"
  + " data from the other nodes, as with an empty disk");

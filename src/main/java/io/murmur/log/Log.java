@@ -80,17 +80,17 @@ public final class Log implements AutoCloseable {
         this.current = segments.getLast();
     }
 
-    /// Opens the log in `folder` and replays its records. A missing or empty directory gives a new log.
+    /// Opens the log in `directory` and replays its records. A missing or empty directory gives a new log.
     ///
     /// The caller must not act on a record before this method returns, because the record may not be durable until
     /// then. If the method throws, the caller must discard the replayed records.
     ///
     /// @param known the last record that the caller knows from its own storage to have been synced, or 0 if none
     /// @throws DamagedLog if data is missing that was once on disk
-    public static Log open(Path folder, LogSettings settings, long known, Reader reader, Listener listener)
+    public static Log open(Path directory, LogSettings settings, long known, Reader reader, Listener listener)
             throws IOException {
         long log = RandomGenerator.getDefault().nextLong();
-        return open(new LogFolder(folder), settings, log, known, reader, listener);
+        return open(new LogDirectory(directory), settings, log, known, reader, listener);
     }
 
     /// Opens a log on the given disk, which may be simulated.
@@ -132,7 +132,7 @@ public final class Log implements AutoCloseable {
     /// Starts creating spare segments in the background. The log also does this whenever it begins or releases a
     /// segment.
     public void makeRoom() {
-        supply.order();
+        supply.refill();
     }
 
     /// Writes the remaining bytes of `record` without changing the buffer, and returns the record's number. The
@@ -162,13 +162,13 @@ public final class Log implements AutoCloseable {
     private void beginSegment() throws LogFull {
         Segment next = supply.take();
         if (next == null) {
-            supply.order();
+            supply.refill();
             throw new LogFull();
         }
         next.begin(last + 1);
         segments.add(next);
         current = next;
-        supply.order();
+        supply.refill();
     }
 
     private void write(ByteBuffer record, int count) throws IOException {
@@ -176,15 +176,15 @@ public final class Log implements AutoCloseable {
         for (int done = 0; done < count; done += BUFFER_SECTORS) {
             int part = Math.min(BUFFER_SECTORS, count - done);
             // Write whole pages. Linux would read an uncached page from disk before changing a part of it.
-            buffer.clear().limit(Sector.pageFrom(part) * Sector.BYTES);
-            for (int i = part; i < Sector.pageFrom(part); i++) {
+            buffer.clear().limit(Sector.roundUpToPage(part) * Sector.BYTES);
+            for (int i = part; i < Sector.roundUpToPage(part); i++) {
                 Sector.blank(buffer, i * Sector.BYTES);
             }
             for (int i = 0; i < part; i++) {
                 Sector.fill(buffer, i * Sector.BYTES, record, from);
                 long place = Sector.placeOf(current.number(), current.end() + done + i);
                 sector.seal(buffer, i * Sector.BYTES, place, opening, last, synced);
-                from += Sector.ROOM;
+                from += Sector.PAYLOAD_BYTES;
             }
             current.file().write(buffer, (long) (current.end() + done) * Sector.BYTES);
         }
@@ -231,7 +231,7 @@ public final class Log implements AutoCloseable {
         }
         segments.addFirst(oldest);
         if (isReleased) {
-            supply.order();
+            supply.refill();
         }
     }
 

@@ -83,7 +83,7 @@ final class LogOpener {
         if (segments.isEmpty()) {
             segments.add(firstOf(supply));
         }
-        supply.order();
+        supply.refill();
         return new Start(supply, opening, recovery.last(), segments);
     }
 
@@ -125,6 +125,6 @@ final class LogOpener {
         ByteBuffer first = ByteBuffer.allocateDirect(Sector.BYTES);
         file.read(first, Sector.PAGE * Sector.BYTES);
         file.close();
-        return new Sector().isWhole(first, 0) && Sector.place(first, 0) == Sector.placeOf(number, Sector.PAGE);
+        return new Sector().hasValidChecksum(first, 0) && Sector.place(first, 0) == Sector.placeOf(number, Sector.PAGE);
     }
 }

@@ -36,7 +36,7 @@ public record LogSettings(
 
     /// Returns the maximum length of a record, which must fit into one segment.
     public int recordBytesMax() {
-        return (int) Math.min(Integer.MAX_VALUE - 8L, ((long) sectors() - Sector.PAGE) * Sector.ROOM);
+        return (int) Math.min(Integer.MAX_VALUE - 8L, ((long) sectors() - Sector.PAGE) * Sector.PAYLOAD_BYTES);
     }
 
     int sectors() {

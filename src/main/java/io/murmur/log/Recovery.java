@@ -91,7 +91,7 @@ final class Recovery {
         if (found == Kind.DAMAGED && safeguards.has(Safeguard.REFUSE_DAMAGED_END)) {
             throw damage(current, damaged, "record " + (last + 1) + " is corrupt");
         }
-        if (safeguards.has(Safeguard.HEED_LATER_RECORDS)) {
+        if (safeguards.has(Safeguard.CHECK_LATER_RECORDS)) {
             refuseTooEarlyEnd(known);
         }
         if (safeguards.has(Safeguard.WRITE_AGAIN_AT_START)) {
@@ -108,7 +108,7 @@ final class Recovery {
         }
         int damagedHere = damaged;
         Kind next = find(current + 1, Sector.PAGE);
-        if (next == Kind.WRITTEN || (next == Kind.DAMAGED && here == Kind.BEFORE)) {
+        if (next == Kind.WRITTEN || (next == Kind.DAMAGED && here == Kind.UNWRITTEN)) {
             current++;
             segments.get(current).begin(last + 1);
             return next;
@@ -121,7 +121,7 @@ final class Recovery {
     private Kind find(int index, int from) throws IOException {
         Segment segment = segments.get(index);
         damaged = from;
-        Kind found = from == segment.sectors() ? Kind.BEFORE : sectors.kindOf(segment, from);
+        Kind found = from == segment.sectors() ? Kind.UNWRITTEN : sectors.kindOf(segment, from);
         if (found != Kind.WRITTEN) {
             return found;
         }
@@ -130,7 +130,7 @@ final class Recovery {
         boolean isLost = writtenIn < opening && safeguards.has(Safeguard.SKIP_LOST_RECORDS);
         // The next segment may also begin with a later record than the one being searched for.
         if (isLost || Sector.number(sectors.buffer(), at) != last + 1) {
-            return Kind.BEFORE;
+            return Kind.UNWRITTEN;
         }
         length = Sector.length(sectors.buffer(), at);
         if (length < 0 || Sector.countOf(length) > segment.sectors() - from) {
@@ -139,16 +139,16 @@ final class Recovery {
         record = length <= record.length ? record : new byte[Math.max(length, 2 * record.length)];
         for (int i = 0; i < Sector.countOf(length); i++) {
             Kind part = partOf(segment, from + i, writtenIn);
-            if (part == Kind.BEFORE) {
+            if (part == Kind.UNWRITTEN) {
                 return part;
             }
             if (part == Kind.DAMAGED && found == Kind.WRITTEN) {
                 damaged = from + i;
                 found = part;
             }
-            int offset = i * Sector.ROOM;
-            int place = sectors.load(segment, from + i) + Sector.HEAD;
-            sectors.buffer().get(place, record, offset, Math.min(Sector.ROOM, length - offset));
+            int offset = i * Sector.PAYLOAD_BYTES;
+            int place = sectors.load(segment, from + i) + Sector.HEADER_BYTES;
+            sectors.buffer().get(place, record, offset, Math.min(Sector.PAYLOAD_BYTES, length - offset));
         }
         return found;
     }
@@ -162,7 +162,7 @@ final class Recovery {
         }
         int at = sectors.load(segment, number);
         if (Sector.opening(sectors.buffer(), at) != writtenIn && safeguards.has(Safeguard.SKIP_LOST_RECORDS)) {
-            return Kind.BEFORE;
+            return Kind.UNWRITTEN;
         }
         return Sector.number(sectors.buffer(), at) == last + 1 ? kind : Kind.DAMAGED;
     }
@@ -203,9 +203,9 @@ final class Recovery {
                 "the records end with " + last + " here, but all up to " + synced + " had been synced");
     }
 
-    private DamagedLog damage(int segment, int sector, String fault) {
+    private DamagedLog damage(int segment, int sector, String problem) {
         String name = Segment.nameOf(segments.get(segment).number());
-        return new DamagedLog(disk.pathOf(name), (long) sector * Sector.BYTES, fault);
+        return new DamagedLog(disk.pathOf(name), (long) sector * Sector.BYTES, problem);
     }
 
     private void writeAgain() throws IOException {

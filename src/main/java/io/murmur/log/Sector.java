@@ -22,9 +22,9 @@ final class Sector {
     /// kernel writes it.
     static final int PAGE = 8;
     /// The length of the header, after which the content begins.
-    static final int HEAD = 32;
+    static final int HEADER_BYTES = 32;
     /// The number of record bytes that one sector holds.
-    static final int ROOM = BYTES - HEAD;
+    static final int PAYLOAD_BYTES = BYTES - HEADER_BYTES;
     /// The limit on the sectors of a segment. It lets one number encode both segment and sector.
     static final int PLACES = 1 << 24;
 
@@ -44,20 +44,20 @@ final class Sector {
 
     /// Returns the number of sectors that a record of `length` bytes needs.
     static int countOf(int length) {
-        return length == 0 ? 1 : (length - 1) / ROOM + 1;
+        return length == 0 ? 1 : (length - 1) / PAYLOAD_BYTES + 1;
     }
 
     /// Rounds `sector` up to the next page boundary, where the next record can begin.
-    static int pageFrom(int sector) {
+    static int roundUpToPage(int sector) {
         return (sector + PAGE - 1) / PAGE * PAGE;
     }
 
     /// Copies as many bytes of `record` as fit, starting at `from`, into the sector at offset `at`. Also writes the
     /// record's length, but not the rest of the header.
     static void fill(ByteBuffer out, int at, ByteBuffer record, int from) {
-        int part = Math.min(ROOM, record.limit() - from);
-        out.put(at + HEAD, record, from, part);
-        out.put(at + HEAD + part, ZEROS, 0, ROOM - part);
+        int part = Math.min(PAYLOAD_BYTES, record.limit() - from);
+        out.put(at + HEADER_BYTES, record, from, part);
+        out.put(at + HEADER_BYTES + part, ZEROS, 0, PAYLOAD_BYTES - part);
         out.putInt(at + LENGTH, record.remaining());
     }
 
@@ -80,7 +80,7 @@ final class Sector {
         out.putInt(at, checksumOf(out, at));
     }
 
-    boolean isWhole(ByteBuffer in, int at) {
+    boolean hasValidChecksum(ByteBuffer in, int at) {
         return in.getInt(at) == checksumOf(in, at);
     }
 

@@ -14,7 +14,7 @@ final class SectorReader {
         /// The sector was written for this place during the current use of the segment.
         WRITTEN,
         /// The sector has its old content: zeros, or data from an earlier use of the file.
-        BEFORE,
+        UNWRITTEN,
         /// The sector has a wrong checksum, or belongs to another place.
         DAMAGED
     }
@@ -52,14 +52,14 @@ final class SectorReader {
 
     Kind kindOf(Segment wanted, int number) throws IOException {
         int at = load(wanted, number);
-        if (!sector.isWhole(buffer, at)) {
-            return Sector.isBlank(buffer, at) ? Kind.BEFORE : Kind.DAMAGED;
+        if (!sector.hasValidChecksum(buffer, at)) {
+            return Sector.isBlank(buffer, at) ? Kind.UNWRITTEN : Kind.DAMAGED;
         }
         long here = Sector.placeOf(wanted.number(), number);
         long place = Sector.place(buffer, at);
         if (place == here) {
             return Kind.WRITTEN;
         }
-        return place < here && place % Sector.PLACES == number ? Kind.BEFORE : Kind.DAMAGED;
+        return place < here && place % Sector.PLACES == number ? Kind.UNWRITTEN : Kind.DAMAGED;
     }
 }

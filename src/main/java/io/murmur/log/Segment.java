@@ -67,7 +67,7 @@ final class Segment {
 
     /// Advances the end past a new record of `count` sectors.
     void add(int count) {
-        end = Sector.pageFrom(end + count);
+        end = Sector.roundUpToPage(end + count);
     }
 
     boolean hasRoomFor(int count) {
@@ -75,12 +75,12 @@ final class Segment {
     }
 
     /// Writes the header that identifies the file as this segment. The header is durable after the next sync.
-    void writeHead(long log) throws IOException {
-        ByteBuffer head = ByteBuffer.allocateDirect(Sector.BYTES);
-        head.putInt(Integer.BYTES, FORMAT).putLong(MAGIC_AT, MAGIC);
-        head.putLong(LOG_AT, log).putLong(NUMBER_AT, number).putInt(SECTORS_AT, sectors);
-        new Sector().seal(head, 0);
-        file.write(head, 0);
+    void writeHeader(long log) throws IOException {
+        ByteBuffer header = ByteBuffer.allocateDirect(Sector.BYTES);
+        header.putInt(Integer.BYTES, FORMAT).putLong(MAGIC_AT, MAGIC);
+        header.putLong(LOG_AT, log).putLong(NUMBER_AT, number).putInt(SECTORS_AT, sectors);
+        new Sector().seal(header, 0);
+        file.write(header, 0);
     }
 
     /// Opens a segment that is on the [SegmentList].
@@ -92,31 +92,31 @@ final class Segment {
             throw new DamagedLog(disk.pathOf(name), 0, "the file is missing");
         }
         LogDisk.File file = disk.open(name);
-        ByteBuffer head = ByteBuffer.allocateDirect(Sector.BYTES);
-        file.read(head, 0);
-        String fault = faultOf(head, number, log);
-        if (fault.isEmpty() && file.size() != (long) head.getInt(SECTORS_AT) * Sector.BYTES) {
-            fault = "the file has " + file.size() + " bytes instead of "
-                    + (long) head.getInt(SECTORS_AT) * Sector.BYTES;
+        ByteBuffer header = ByteBuffer.allocateDirect(Sector.BYTES);
+        file.read(header, 0);
+        String problem = headerProblem(header, number, log);
+        if (problem.isEmpty() && file.size() != (long) header.getInt(SECTORS_AT) * Sector.BYTES) {
+            problem = "the file has " + file.size() + " bytes instead of "
+                    + (long) header.getInt(SECTORS_AT) * Sector.BYTES;
         }
-        if (!fault.isEmpty()) {
+        if (!problem.isEmpty()) {
             file.close();
-            throw new DamagedLog(disk.pathOf(name), 0, fault);
+            throw new DamagedLog(disk.pathOf(name), 0, problem);
         }
-        return new Segment(number, file, head.getInt(SECTORS_AT));
+        return new Segment(number, file, header.getInt(SECTORS_AT));
     }
 
-    private static String faultOf(ByteBuffer head, long number, long log) {
-        if (head.hasRemaining() || !new Sector().isWhole(head, 0) || head.getLong(MAGIC_AT) != MAGIC) {
+    private static String headerProblem(ByteBuffer header, long number, long log) {
+        if (header.hasRemaining() || !new Sector().hasValidChecksum(header, 0) || header.getLong(MAGIC_AT) != MAGIC) {
             return "the file is not a log segment, or its first 512 bytes are damaged";
         }
-        if (head.getInt(Integer.BYTES) != FORMAT) {
+        if (header.getInt(Integer.BYTES) != FORMAT) {
             return "the file was written by an unknown version of Murmur";
         }
-        if (head.getLong(LOG_AT) != log) {
+        if (header.getLong(LOG_AT) != log) {
             return "the file belongs to another log";
         }
-        long found = head.getLong(NUMBER_AT);
+        long found = header.getLong(NUMBER_AT);
         return found == number ? "" : "the file is a copy of segment " + nameOf(found);
     }
 }

@@ -83,7 +83,7 @@ final class SegmentList {
         if (Sector.isBlank(in, 0)) {
             return null;
         }
-        if (!new Sector().isWhole(in, 0) || in.getLong(MAGIC_AT) != MAGIC) {
+        if (!new Sector().hasValidChecksum(in, 0) || in.getLong(MAGIC_AT) != MAGIC) {
             throw new DamagedLog(disk.pathOf(NAME), (long) slot * SLOT_BYTES, "the list of segments is damaged");
         }
         if (in.getInt(Integer.BYTES) != FORMAT) {

@@ -74,7 +74,7 @@ final class SegmentSupply {
     }
 
     /// Schedules the creation of missing segments in the background.
-    void order() {
+    void refill() {
         settings.background().execute(this::work);
     }
 
@@ -148,7 +148,7 @@ final class SegmentSupply {
             if (old == null) {
                 writeZeros(segment.file());
             }
-            segment.writeHead(list.content().log());
+            segment.writeHeader(list.content().log());
             segment.file().sync();
         } catch (IOException cause) {
             // The usual cause is a full disk. The file is not in use yet, so delete it instead of retrying the sync.

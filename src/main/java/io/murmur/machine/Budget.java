@@ -19,7 +19,7 @@ public final class Budget {
     private static final int PARTS_MAX = 4;
 
     /// The longest pause. The work must progress even on a busy node, because missing data also slows clients down.
-    private static final long REST_NANOS_MAX = NANOS_PER_SECOND / 2;
+    private static final long PAUSE_NANOS_MAX = NANOS_PER_SECOND / 2;
 
     /// The weight of the latest tick in the moving average, which covers about ten ticks.
     private static final double WEIGHT = 0.1;
@@ -31,7 +31,7 @@ public final class Budget {
     private double clients;
     private long begunNanos;
     private long endedNanos;
-    private long restNanos;
+    private long pauseNanos;
 
     /// Creates a budget with a full bucket.
     public Budget(long bytesPerSecond) {
@@ -40,15 +40,15 @@ public final class Budget {
 
     /// Updates the moving average of client operations on a tick.
     ///
-    /// @param underWay the number of client operations in flight on this node
-    public void tick(int underWay) {
-        clients += WEIGHT * (underWay - clients);
+    /// @param inFlight the number of client operations in flight on this node
+    public void tick(int inFlight) {
+        clients += WEIGHT * (inFlight - clients);
     }
 
     /// Returns whether more work may start now.
-    public boolean hasRoom(Now now) {
+    public boolean mayProceed(Now now) {
         fill(now);
-        return bytes > 0 && now.nanos() - endedNanos >= restNanos;
+        return bytes > 0 && now.nanos() - endedNanos >= pauseNanos;
     }
 
     private void fill(Now now) {
@@ -67,7 +67,7 @@ public final class Budget {
     }
 
     /// Returns whether there are hardly any client operations.
-    public boolean isAlone() {
+    public boolean hasNoClients() {
         return clients < 0.5;
     }
 
@@ -77,14 +77,14 @@ public final class Budget {
     /// @return the size to use
     public int begin(int page, Now now) {
         begunNanos = now.nanos();
-        restNanos = 0;
-        return isAlone() ? page : (int) (page / Math.min(PARTS_MAX, 1 + clients));
+        pauseNanos = 0;
+        return hasNoClients() ? page : (int) (page / Math.min(PARTS_MAX, 1 + clients));
     }
 
     /// Ends the piece of work.
     public void end(Now now) {
         endedNanos = now.nanos();
-        restNanos = isAlone() ? 0 : Math.min(REST_NANOS_MAX, (long) ((endedNanos - begunNanos) * clients));
+        pauseNanos = hasNoClients() ? 0 : Math.min(PAUSE_NANOS_MAX, (long) ((endedNanos - begunNanos) * clients));
     }
 
     /// Subtracts bytes that were fetched.

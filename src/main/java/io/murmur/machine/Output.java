@@ -7,9 +7,9 @@ public sealed interface Output<A> {
 
     /// Sends `message` to the node `to`. The message may be lost, delayed, duplicated or reordered.
     ///
-    /// @param waitsMillis the time after which the message is useless; [Outputs#NO_DEADLINE] if it must be handled
+    /// @param timeoutMillis the time after which the message is useless; [Outputs#NO_DEADLINE] if it must be handled
     ///     however late it arrives
-    record Send<A>(NodeId to, Message message, int waitsMillis) implements Output<A> {
+    record Send<A>(NodeId to, Message message, int timeoutMillis) implements Output<A> {
 
         public Send(NodeId to, Message message) {
             this(to, message, Outputs.NO_DEADLINE);

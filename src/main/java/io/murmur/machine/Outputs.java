@@ -19,9 +19,9 @@ public interface Outputs<A> {
         send(to, message, NO_DEADLINE);
     }
 
-    /// Sends a message that is useless after `waitsMillis`, as measured by the receiver. The message may be lost
+    /// Sends a message that is useless after `timeoutMillis`, as measured by the receiver. The message may be lost
     /// without notice.
-    void send(NodeId to, Message message, int waitsMillis);
+    void send(NodeId to, Message message, int timeoutMillis);
 
     /// Replies to the request with this `correlation`.
     default void answer(long correlation, A answer) {
@@ -37,7 +37,7 @@ public interface Outputs<A> {
     default void runAll(List<Output<A>> outputs) {
         for (Output<A> output : outputs) {
             switch (output) {
-                case Output.Send<A>(var to, var message, var waitsMillis) -> send(to, message, waitsMillis);
+                case Output.Send<A>(var to, var message, var timeoutMillis) -> send(to, message, timeoutMillis);
                 case Output.Answer<A>(var correlation, var answer) -> answer(correlation, answer);
                 case Output.Publish<A>(var event) -> publish(event);
             }

@@ -16,13 +16,13 @@ public enum Safeguard {
     NEW_INCARNATION_AFTER_LOSS,
     /// A node stops if other nodes know a later state of its data directory, which means that it runs on an old
     /// copy. Protects: identity.
-    STOP_WHEN_PUT_BACK,
+    STOP_ON_OLD_COPY,
     /// A merge drops a sibling that the other side lacks although its context covers it, because that sibling was
     /// superseded.
     MERGE_BY_CONTEXT,
     /// A replica merges a delta only if it has the state on which the delta is based. Otherwise it needs the whole
     /// object. Protects: quorum reads.
-    CHANGE_WHAT_IS_KNOWN,
+    DELTA_NEEDS_BASE,
     /// Operation ids are checked when a dot is created, and never when states are merged.
     MERGE_IGNORES_OPERATION_IDS,
     /// A write without a context also supersedes the values that the acknowledging replicas held and its event did
@@ -32,38 +32,38 @@ public enum Safeguard {
     SUPERSEDE_UNDER_NEW_DOT,
     /// A write that supersedes increments records their running total, so that a merge can subtract it. Protects:
     /// conflicts.
-    SUBTRACT_WHAT_WAS_SUPERSEDED,
+    SUBTRACT_SUPERSEDED_INCREMENTS,
     /// The second round of an increment adds the amount again only if the first round's amount is no longer
     /// counted. Protects: at most once.
     ADD_ONCE,
     /// An increment is executed again if it was applied to a key that had already been deleted or had expired
     /// without its node's knowledge. Protects: quorum reads.
-    ADD_TO_WHAT_LIVES,
+    REDO_INCREMENT_OF_ENDED_KEY,
     /// A change to the elements of a collection is executed again if other replicas knew more about those elements.
     /// Expired elements are not removed until those replicas have been asked.
-    LEARN_OF_ELEMENTS,
+    REDO_STALE_ELEMENT_CHANGE,
     /// Additions to a HyperLogLog are combined only after enough replicas were asked which of them were deleted.
     /// Combined additions cannot be separated again. Protects: superseding writes, deletes stay deleted.
-    UNITE_AFTER_ASKING,
+    COMBINE_HYPERLOGLOG_AFTER_QUORUM,
     /// An element is removed again if it was added to a key that has another type on other replicas.
-    TAKE_BACK_WRONG_TYPE,
+    UNDO_WRONG_TYPE,
     /// Before a write is rejected because of the key's state on the local replica, that state is confirmed with a
     /// quorum of replicas.
-    SECOND_OPINION,
+    CONFIRM_REJECTION,
     /// If the replicas of a read differ, the read writes the merged value back before it replies.
     READ_REPAIR,
     /// If a read finds that one replica lacks another replica's value, it reads again unless the first replica
     /// accepts the value. Protects: quorum reads, deletes stay deleted.
     READ_AGAIN,
     /// A session never reads a state that is older than one that it has seen.
-    READ_WHAT_WAS_SEEN,
+    MONOTONIC_SESSION_READS,
     /// A session's write supersedes all values of the key that the session has seen.
-    SUPERSEDE_WHAT_WAS_SEEN,
+    SUPERSEDE_SESSION_READS,
     /// A page of keys is the union of the keys on R replicas. Protects: quorum reads.
     LIST_FROM_ENOUGH,
     /// If the replicas of a page disagree about a key, that key is read. Protects: quorum reads, deletes stay
     /// deleted.
-    READ_WHAT_LISTS_DIFFER_IN,
+    READ_DISPUTED_KEYS,
     /// A delete is an event with its own dot.
     DELETE_HAS_DOT,
     /// Counters that were skipped because of a crash are recorded as void, which means that they belong to no
@@ -73,9 +73,9 @@ public enum Safeguard {
     ANSWER_AFTER_W,
     /// A write is forwarded if the local replica cannot create its event, but enough other replicas can. Protects:
     /// availability.
-    HAND_OVER_REFUSED,
+    FORWARD_REFUSED_WRITE,
     /// Writes whose replies depend on their order are executed by the first reachable replica.
-    ANSWER_IN_TURN,
+    ORDER_AT_FIRST_REPLICA,
     /// After its start, a node's replicas serve only when another member has confirmed that no other process runs
     /// as the same node. Protects: identity.
     CONFIRM_START,
@@ -85,12 +85,12 @@ public enum Safeguard {
     REMEMBER_OPERATIONS,
     /// Only replicas that would remember an operation count as evidence that it was not executed before. Protects:
     /// at most once.
-    COUNT_WHO_REMEMBERS,
+    RETRY_CHECK_NEEDS_HISTORY,
     /// A forwarded write skips the search for earlier attempts. A replica therefore rejects it if another attempt
     /// of the same write has already searched there. Protects: at most once.
-    HEED_LOOKING_UP,
+    REFUSE_FORWARD_AFTER_LOOKUP,
     /// A replica with a new incarnation discards its knowledge of the events that its node created earlier.
-    FORGET_OWN_PAST,
+    FORGET_OWN_EARLIER_EVENTS,
     /// A replica that lost data serves again only after it has synchronised with enough other replicas that every
     /// acknowledged write is on one of them.
     BOOTSTRAP_FROM_ENOUGH,
@@ -99,25 +99,25 @@ public enum Safeguard {
     RESTORE_FROM_ENOUGH,
     /// A corrupt row is restored only when the other replicas know every event that it held, as long as such an
     /// event may still be in flight. Protects: quorum reads.
-    RESTORE_WHAT_LIVED,
+    RESTORE_ALL_EVENTS,
     /// If a restored row has lost an event, the replica no longer claims to remember any earlier operation.
     /// Protects: at most once.
-    FORGET_WITH_WHAT_IS_LOST,
+    FORGET_OPERATIONS_AFTER_LOST_EVENT,
     /// A fallback node drops the rows that it holds for unreachable replicas only when enough replicas have them.
     /// Protects: convergence.
-    RELEASE_WHAT_IS_HOME,
+    RELEASE_AFTER_HANDOFF,
     /// A fallback node tells the replicas that they lack none of its events only after they have received the
     /// events that are still live. Protects: convergence.
-    FILL_WHAT_IS_HOME,
+    PUSH_BEFORE_CLOSING_GAPS,
     /// A fallback node accepts events again that it has dropped after a handoff. Only the replicas decide which
     /// events must not return. Protects: availability.
-    STAND_IN_AGAIN,
+    FALLBACK_ACCEPTS_AGAIN,
     /// Nodes compare their replicas in the background, and fetch the data that they lack (anti-entropy). Protects:
     /// convergence.
     EXCHANGE,
     /// A replica is notified repeatedly of writes that were not sent to it, until it has fetched them. Protects:
     /// convergence.
-    TELL_AGAIN,
+    NOTIFY_UNTIL_FETCHED,
     /// A lane reports its clock only while all events that the clock covers are durable. Otherwise other replicas
     /// would treat an event that is not stored yet as superseded.
     SURVEY_BETWEEN_BATCHES,
@@ -128,24 +128,24 @@ public enum Safeguard {
     /// Otherwise an event that it failed to store would count as superseded.
     ADOPT_WHEN_STORED,
     /// An event whose row the peer could not read does not count as looked up.
-    UNREAD_IS_NOT_LOOKED_FOR,
+    SKIP_UNREADABLE_EVENTS,
     /// A deleted key is purged only when every replica has voted for the purge. Protects: deletes stay deleted.
     PURGE_NEEDS_ALL,
     /// Purge votes count together only if all voters knew the same incarnations of all replicas. Protects: deletes
     /// stay deleted.
-    VOTES_OF_ONE_TIME,
+    VOTES_OF_SAME_INCARNATIONS,
     /// A replica votes for a purge only if its clock covers all earlier events without a gap. Protects: deletes
     /// stay deleted.
-    VOUCH_WITHOUT_GAPS,
+    PURGE_VOTE_WITHOUT_GAPS,
     /// A replica syncs the state for which it casts a purge vote, whatever the durability of the namespace.
     /// Protects: deletes stay deleted.
-    VOUCH_IS_SYNCED,
+    PURGE_VOTE_IS_SYNCED,
     /// A replica rejects a value that it once applied and has since dropped, unless it requested the value after
     /// its last purge. Protects: deletes stay deleted.
     REFUSE_SEEN_BEFORE,
     /// A value that has ended only because of a sibling event is explicitly deleted before it is purged. Otherwise
     /// the value could outlive that event on a replica that receives both again. Protects: deletes stay deleted.
-    DELETE_WHAT_HAS_ENDED,
+    DELETE_BEFORE_PURGE,
     /// After a recovery, each data directory that is being filled waits until it has the data of all remaining
     /// directories. Protects: quorum reads.
     RECOVER_FROM_ALL,
@@ -153,15 +153,15 @@ public enum Safeguard {
     REFUSE_DECLARED_LOST,
     /// A replica that lost data drops the keys that the other replicas have purged before it serves again.
     /// Protects: deletes stay deleted.
-    WEED_AFTER_LOSS,
+    DROP_PURGED_AFTER_LOSS,
     /// Events that no replica has are declared void only if their writer's incarnation has ended. Otherwise the new
     /// events of a live writer would be ignored. Protects: availability.
-    VOID_WHAT_HAS_ENDED,
+    VOID_NEEDS_ENDED_WRITER,
     /// Events are declared void only when every replica reports that it has none of them. Protects: quorum reads.
     VOID_NEEDS_ALL,
     /// Events are declared void only when their writer has no row with them left, and no fallback node holds rows
     /// for the replicas. Protects: quorum reads.
-    VOID_WHAT_IS_NOWHERE,
+    VOID_NEEDS_NO_COPIES,
     /// A cluster is formed only when every configured node has durably voted for it. Protects: identity.
     FORMATION_NEEDS_ALL,
     /// A data directory does not help to form a second cluster after it has voted, or after it has seen a cluster
@@ -169,12 +169,12 @@ public enum Safeguard {
     BLANK_DOES_NOT_VOTE_IN_FORMED,
     /// A node that could form a cluster by itself first waits for messages from a cluster that already has its
     /// name. It stops if such a message arrives later. Protects: identity.
-    FOUNDER_HEEDS_MEMBERS,
+    FOUNDER_WAITS_FOR_MEMBERS,
     /// A gossip report about a node is adopted only if it is newer than the known report.
     NEWEST_REPORT_WINS,
     /// A node that receives a gossip report from one of its earlier processes continues with a higher version.
     /// Otherwise other nodes would ignore its new reports.
-    OUTDO_OWN_PAST,
+    SUPERSEDE_OWN_OLD_REPORTS,
     /// The users that another node sends are merged with the known users. Otherwise an old message would bring back
     /// a deleted user.
     MERGE_USERS,
@@ -191,7 +191,7 @@ public enum Safeguard {
     /// A corrupt record that was written completely is not mistaken for the end of the log. Protects: durability.
     REFUSE_DAMAGED_END,
     /// The log must not end before a position that a later record reports as synced. Protects: durability.
-    HEED_LATER_RECORDS,
+    CHECK_LATER_RECORDS,
     /// A log file is overwritten only after it has been removed from the list of segments. Protects: durability.
     LIST_SEGMENTS_FIRST,
     /// A Raft replica sends its vote only after the vote is on disk. Otherwise it could vote twice in a term.
@@ -202,13 +202,13 @@ public enum Safeguard {
     /// them.
     COMMIT_OWN_TERM,
     /// A follower truncates its log only where the leader has an entry of another term at the same index.
-    CUT_WHERE_TERMS_DIFFER,
+    TRUNCATE_ONLY_ON_CONFLICT,
     /// A restarted leader is a follower until it is elected again.
     FOLLOW_AFTER_RESTART,
     /// A leader replies to a read only after a majority has confirmed that it is still the leader.
     CONFIRM_READS,
     /// A leader replies to a command only after all changes that the command has seen are committed.
-    ANSWER_WHAT_IS_COMMITTED,
+    ANSWER_AFTER_COMMIT,
     /// The log contains the replies to commands that may be retried, so that they are executed only once.
     REMEMBER_RESULTS,
     /// A command is executed only after the previous command on its connection.
@@ -239,7 +239,7 @@ public enum Safeguard {
     /// An acceptor rejects ballots below the ballot that it has promised.
     KEEP_PROMISE,
     /// A proposer adopts the latest value that any acceptor in its majority has accepted.
-    PROPOSE_WHAT_MAY_BE_CHOSEN,
+    PROPOSE_LATEST_ACCEPTED,
 
     /// In the joint stage of a move, an operation needs a quorum of both the old and the new replica list.
     ASK_BOTH_LISTS,
@@ -292,12 +292,12 @@ public enum Safeguard {
 
     /// A replica that lost data is complete only if it has asked as many replicas for purged keys as were required
     /// at that time. That number falls when N or a quorum changes. Protects: deletes stay deleted.
-    WEED_WITH_ENOUGH,
+    DROP_PURGED_WITH_QUORUM,
 
     /// A replica that lost data treats a comparison of keys as agreement only after it has dropped the keys that
     /// the peer has purged. Keys that are written during the comparison would otherwise pass as equal. Protects:
     /// deletes stay deleted.
-    AGREE_WHEN_WEEDED,
+    AGREE_AFTER_DROPPING_PURGED,
 
     /// A fencing token exceeds the last token of its group, regardless of the clock. Protects: no token is issued
     /// twice.
@@ -418,7 +418,7 @@ public enum Safeguard {
     READ_FROM_MAJORITY,
     /// If a proposer's prepare finds an accepted value, the proposer gets that value accepted again before it
     /// replies. Protects: linearizability.
-    DECIDE_WHAT_WAS_FOUND,
+    REACCEPT_FOUND_VALUE,
     /// After a restart, an acceptor rejects all ballots that it may have promised. Protects: durability.
     PROMISE_OUTLIVES_PROCESS,
     /// An acceptor that has purged a register rejects all ballots up to the register's last ballot. Protects:

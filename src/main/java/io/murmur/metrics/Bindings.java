@@ -21,7 +21,7 @@ final class Bindings {
     record Tag(String name, String value) {}
 
     private final MeterRegistry registry;
-    private final List<Object> kept = new ArrayList<>();
+    private final List<Object> retained = new ArrayList<>();
 
     Bindings(MeterRegistry registry) {
         this.registry = registry;
@@ -60,7 +60,7 @@ final class Bindings {
     private void counter(
             String name, String description, @Nullable String unit, @Nullable Tag tag, LongSupplier value) {
         FunctionCounter.Builder<LongSupplier> builder = FunctionCounter.builder(
-                        name, keep(value), LongSupplier::getAsLong)
+                        name, retain(value), LongSupplier::getAsLong)
                 .description(description)
                 .baseUnit(unit);
         if (tag != null) {
@@ -70,13 +70,13 @@ final class Bindings {
     }
 
     void timer(String name, String description, LongSupplier count, LongSupplier nanos) {
-        FunctionTimer.builder(name, keep(count), LongSupplier::getAsLong, _ -> nanos.getAsLong(), TimeUnit.NANOSECONDS)
+        FunctionTimer.builder(name, retain(count), LongSupplier::getAsLong, _ -> nanos.getAsLong(), TimeUnit.NANOSECONDS)
                 .description(description)
                 .register(registry);
     }
 
-    private synchronized <T> T keep(T source) {
-        kept.add(source);
+    private synchronized <T> T retain(T source) {
+        retained.add(source);
         return source;
     }
 }

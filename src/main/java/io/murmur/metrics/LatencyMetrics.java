@@ -23,20 +23,20 @@ public final class LatencyMetrics {
 
     /// The number of times that operations passed through one stage on one node, and the total time that they spent
     /// there.
-    private static final class Tally {
+    private static final class StageTotals {
         private final LongAdder count = new LongAdder();
         private final LongAdder nanos = new LongAdder();
 
-        void add(long taken) {
+        void add(long durationNanos) {
             count.increment();
-            nanos.add(taken);
+            nanos.add(durationNanos);
         }
     }
 
     private final MeterRegistry registry;
     private final EnumMap<TimeKind, Timer> reads;
     private final EnumMap<TimeKind, Timer> writes;
-    private final EnumMap<Stage, Map<NodeId, Tally>> stages = new EnumMap<>(Stage.class);
+    private final EnumMap<Stage, Map<NodeId, StageTotals>> stages = new EnumMap<>(Stage.class);
     private final Map<NodeId, String> names = new ConcurrentHashMap<>();
 
     LatencyMetrics(MeterRegistry registry) {
@@ -78,7 +78,7 @@ public final class LatencyMetrics {
         long processing = 0;
         for (Span span : path) {
             long nanos = span.nanos();
-            tally(span).add(nanos);
+            totals(span).add(nanos);
             switch (span.stage().part()) {
                 case NETWORK -> network += nanos;
                 case WAITING -> waiting += nanos;
@@ -94,17 +94,17 @@ public final class LatencyMetrics {
         Objects.requireNonNull(timers.get(part)).record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    private Tally tally(Span span) {
-        Map<NodeId, Tally> nodes = Objects.requireNonNull(stages.get(span.stage()));
-        Tally known = nodes.get(span.node());
-        return known != null ? known : nodes.computeIfAbsent(span.node(), node -> newTally(span.stage(), node));
+    private StageTotals totals(Span span) {
+        Map<NodeId, StageTotals> nodes = Objects.requireNonNull(stages.get(span.stage()));
+        StageTotals known = nodes.get(span.node());
+        return known != null ? known : nodes.computeIfAbsent(span.node(), node -> newTotals(span.stage(), node));
     }
 
-    private Tally newTally(Stage stage, NodeId node) {
-        Tally tally = new Tally();
+    private StageTotals newTotals(Stage stage, NodeId node) {
+        StageTotals totals = new StageTotals();
         FunctionTimer.builder(
                         "murmur.delay.stage",
-                        tally,
+                        totals,
                         counted -> counted.count.sum(),
                         counted -> counted.nanos.sum(),
                         TimeUnit.NANOSECONDS)
@@ -113,6 +113,6 @@ public final class LatencyMetrics {
                 .tag("part", stage.part().text())
                 .tag("node", names.getOrDefault(node, node.toString()))
                 .register(registry);
-        return tally;
+        return totals;
     }
 }

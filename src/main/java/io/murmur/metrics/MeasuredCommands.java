@@ -10,17 +10,17 @@ import java.util.List;
 public record MeasuredCommands(OperationMetrics metrics, LatencyMetrics delays) implements CommandMeter {
 
     @Override
-    public void begun() {
+    public void recordStart() {
         metrics.begin();
     }
 
     @Override
-    public void ended(boolean isRead, Outcome outcome, long nanos) {
+    public void recordEnd(boolean isRead, Outcome outcome, long nanos) {
         metrics.end(kindOf(isRead), outcome, nanos);
     }
 
     @Override
-    public void spent(boolean isRead, List<Span> path) {
+    public void recordLatency(boolean isRead, List<Span> path) {
         delays.record(kindOf(isRead), path);
     }
 

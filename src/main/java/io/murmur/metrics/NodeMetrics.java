@@ -52,7 +52,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final RateWindow reads = new RateWindow();
     private final RateWindow writes = new RateWindow();
     private final KeyStatistics keys = new KeyStatistics();
-    private volatile @Nullable ServerStatistics served;
+    private volatile @Nullable ServerStatistics serverStatistics;
     private volatile @Nullable RaftMetrics raft;
 
     /// Returns the counters of key lookups and expired keys, which the Redis server and the replicas update.
@@ -76,7 +76,7 @@ public final class NodeMetrics implements AutoCloseable {
     public void tick(long nowNanos) {
         reads.sample(nowNanos, operations.reads());
         writes.sample(nowNanos, operations.writes());
-        ServerStatistics server = served;
+        ServerStatistics server = serverStatistics;
         if (server != null) {
             server.sample(nowNanos);
         }
@@ -246,22 +246,22 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of the scrub, which checks stored rows for corruption, and of the repair of corrupt
     /// rows.
     public void bindScrub(ScrubStatistics scrub) {
-        Supplier<@Nullable RowScrub> led = () -> rowScrub.get();
+        Supplier<@Nullable RowScrub> consensusScrub = () -> rowScrub.get();
         bindings.counter(
                 "murmur.scrub.rows",
                 "Rows that the scrub has checked for corruption",
-                () -> scrub.rows() + (long) ofLed(led, RowScrub::rows));
+                () -> scrub.rows() + (long) statisticOf(consensusScrub, RowScrub::rows));
         bindings.bytesCounter(
                 "murmur.scrub.read",
                 "Bytes of objects that the scrub has read",
-                () -> scrub.bytes() + (long) ofLed(led, RowScrub::bytes));
+                () -> scrub.bytes() + (long) statisticOf(consensusScrub, RowScrub::bytes));
         for (Flaw.Kind kind : Flaw.Kind.values()) {
             bindings.counter(
                     "murmur.scrub.flaws",
                     "Corrupt rows and segments, counted each time one is found",
                     new Bindings.Tag("kind", kind.name().toLowerCase(Locale.ROOT)),
                     () -> scrub.foundSoFar(kind)
-                            + (kind == Flaw.Kind.OBJECT_UNREADABLE ? (long) ofLed(led, RowScrub::flaws) : 0));
+                            + (kind == Flaw.Kind.OBJECT_UNREADABLE ? (long) statisticOf(consensusScrub, RowScrub::flaws) : 0));
         }
         bindings.gauge(
                 "murmur.restore.waiting",
@@ -276,14 +276,14 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.seconds(
                 "murmur.scrub.age",
                 "Longest time since a partition was fully read, or since the node started",
-                () -> Math.max(scrub.ageSeconds(), ofLed(led, RowScrub::ageSeconds)));
+                () -> Math.max(scrub.ageSeconds(), statisticOf(consensusScrub, RowScrub::ageSeconds)));
     }
 
     /// Registers the metrics of the Redis server.
     ///
     /// @param connections provides the number of open client connections
     public void bindServer(LongSupplier connections, ServerStatistics server) {
-        served = server;
+        serverStatistics = server;
         String lookups = "Keys that reading commands looked up, by whether they existed";
         bindings.counter("murmur.keyspace.lookups", lookups, new Bindings.Tag("result", "hit"), keys.hits()::sum);
         bindings.counter("murmur.keyspace.lookups", lookups, new Bindings.Tag("result", "miss"), keys.misses()::sum);
@@ -297,9 +297,9 @@ public final class NodeMetrics implements AutoCloseable {
         String closed = "Connections closed by this node, by reason: garbage (protocol error) or stalled "
         + "(unread replies or too much memory)";
         bindings.counter(
-                "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "garbage"), server.garbage()::sum);
+                "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "garbage"), server.protocolErrors()::sum);
         bindings.counter(
-                "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "stalled"), server.cut()::sum);
+                "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "stalled"), server.evicted()::sum);
         bindings.counter("murmur.redis.commands", "Commands received", server.commands()::sum);
         bindings.counter("murmur.redis.errors", "Commands answered with an error", server.errors()::sum);
         bindings.bytesCounter("murmur.redis.received", "Bytes received from clients", server.bytesIn()::sum);
@@ -325,8 +325,8 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of TLS certificates.
     ///
     /// @param secondsLeft provides the time until this node's certificate expires
-    /// @param areOld tells whether the certificate files have changed while the node still uses the previous ones
-    public void bindCertificates(DoubleSupplier secondsLeft, BooleanSupplier areOld) {
+    /// @param isOutdated tells whether the certificate files have changed while the node still uses the previous ones
+    public void bindCertificates(DoubleSupplier secondsLeft, BooleanSupplier isOutdated) {
         bindings.seconds(
                 "murmur.tls.expiry",
                 "Time until the first certificate in this node's chain expires",
@@ -334,13 +334,13 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.gauge(
                 "murmur.tls.outdated",
                 "1 while this node rejects new certificate files and uses the old ones, else 0",
-                () -> areOld.getAsBoolean() ? 1 : 0);
+                () -> isOutdated.getAsBoolean() ? 1 : 0);
     }
 
     /// Sets the current flaws of the certificate files. Each flaw has a series only while it exists.
     ///
     /// @param reasons the current flaws, which replace the previous ones
-    public void showCertificateFlaws(Collection<String> reasons) {
+    public void setCertificateFlaws(Collection<String> reasons) {
         certificateFlaws.register(
                 reasons.stream()
                         .map(reason -> MultiGauge.Row.of(Tags.of("reason", reason), 1))
@@ -425,7 +425,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /// Returns all metrics in the Prometheus text format, version 0.0.4.
-    public synchronized String page() {
+    public synchronized String scrape() {
         RaftMetrics groups = raft;
         if (groups != null) {
             groups.refresh();
@@ -440,8 +440,8 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /// Returns a statistic of the scrub of `raft` and `paxos` rows, or 0 while there are no such namespaces.
-    private static double ofLed(Supplier<@Nullable RowScrub> led, ToDoubleFunction<RowScrub> figure) {
-        RowScrub rows = led.get();
-        return rows == null ? 0 : figure.applyAsDouble(rows);
+    private static double statisticOf(Supplier<@Nullable RowScrub> consensusScrub, ToDoubleFunction<RowScrub> statistic) {
+        RowScrub rows = consensusScrub.get();
+        return rows == null ? 0 : statistic.applyAsDouble(rows);
     }
 }

@@ -31,7 +31,7 @@ final class RaftMetrics {
     private final List<Meter> labelled = new ArrayList<>();
     /// The namespaces for which meters are registered, each with its followers.
     private Map<String, Set<String>> registered = Map.of();
-    private volatile Map<String, RaftFigures> shown = Map.of();
+    private volatile Map<String, RaftFigures> latest = Map.of();
 
     RaftMetrics(MeterRegistry registry, Bindings bindings, RaftStatistics statistics) {
         this.registry = registry;
@@ -51,9 +51,9 @@ final class RaftMetrics {
     /// Fetches the latest statistics, and registers the meters again if the namespaces or followers have changed.
     /// Must be called before each scrape.
     synchronized void refresh() {
-        shown = statistics.view().namespaces();
+        latest = statistics.view().namespaces();
         Map<String, Set<String>> wanted = new TreeMap<>();
-        shown.forEach((namespace, figures) ->
+        latest.forEach((namespace, figures) ->
                 wanted.put(namespace, figures.followers().keySet()));
         if (!wanted.equals(registered)) {
             labelled.forEach(registry::remove);
@@ -166,7 +166,7 @@ final class RaftMetrics {
     }
 
     private double read(Series series, ToDoubleFunction<RaftFigures> value) {
-        RaftFigures figures = shown.get(series.namespace());
+        RaftFigures figures = latest.get(series.namespace());
         return figures == null ? 0 : value.applyAsDouble(figures);
     }
 }

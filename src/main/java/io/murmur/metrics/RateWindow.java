@@ -9,27 +9,27 @@ final class RateWindow {
 
     private final long[] nanos = new long[SAMPLES];
     private final long[] values = new long[SAMPLES];
-    private int taken;
+    private int sampleCount;
 
     /// Adds a sample. If the window is full, the sample replaces the oldest one.
     ///
     /// @param nowNanos the current monotonic time
     synchronized void sample(long nowNanos, long value) {
-        int slot = taken % SAMPLES;
+        int slot = sampleCount % SAMPLES;
         nanos[slot] = nowNanos;
         values[slot] = value;
         // To avoid overflow, the count wraps from `2 * SAMPLES` back to `SAMPLES`. A count of at least `SAMPLES`
         // means that all slots are filled.
-        taken = taken == 2 * SAMPLES - 1 ? SAMPLES : taken + 1;
+        sampleCount = sampleCount == 2 * SAMPLES - 1 ? SAMPLES : sampleCount + 1;
     }
 
     /// Returns the average growth per second, or 0 until there are two samples with different times.
     synchronized double perSecond() {
-        if (taken < 2) {
+        if (sampleCount < 2) {
             return 0;
         }
-        int newest = (taken - 1) % SAMPLES;
-        int oldest = taken < SAMPLES ? 0 : taken % SAMPLES;
+        int newest = (sampleCount - 1) % SAMPLES;
+        int oldest = sampleCount < SAMPLES ? 0 : sampleCount % SAMPLES;
         long span = nanos[newest] - nanos[oldest];
         return span <= 0 ? 0 : (values[newest] - values[oldest]) * NANOS_PER_SECOND / span;
     }

@@ -16,9 +16,9 @@ import io.murmur.actor.background.Purging;
 import io.murmur.actor.background.Restoring;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.actor.background.Scrubbing;
-import io.murmur.actor.background.Surroundings;
+import io.murmur.actor.background.JobContext;
 import io.murmur.actor.coordinator.Coordinators;
-import io.murmur.actor.replica.ReplicaSupplies;
+import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.replica.TableHoldings;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
@@ -63,7 +63,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 final class BackgroundWork {
 
     /// How long another replica may take to fetch announced writes before this node announces them again.
-    private static final long TELL_AGAIN_MILLIS = 1_000;
+    private static final long ANNOUNCE_AGAIN_MILLIS = 1_000;
 
     private final Supplier<ClusterState> cluster;
     private final Inbox<BackgroundActor.Command> inbox;
@@ -84,43 +84,43 @@ final class BackgroundWork {
             long boot,
             DataPath path,
             ExchangeSettings exchange,
-            ScrubSettings reading,
+            ScrubSettings scrubSettings,
             PurgeSettings purge,
-            Exchanges.Ties ties,
+            Exchanges.Callbacks ties,
             BooleanSupplier catchesUpAll) {
-        ReplicaSupplies replicas = path.replicas();
+        ReplicaDependencies replicas = path.replicas();
         NamespaceSource namespaces = path.namespaces();
-        ClusterState known = replicas.cluster().get();
+        ClusterState clusterState = replicas.cluster().get();
         this.cluster = replicas.cluster();
         this.inbox = path.background();
-        this.exchanges = new ExchangeStatistics(sharedWithPeers(known), System::nanoTime);
-        this.pulls = new PullStatistics(known.peers(), System::nanoTime);
-        this.scrub = new ScrubStatistics(known.partitions(), System::nanoTime);
-        Surroundings node = new Surroundings(
+        this.exchanges = new ExchangeStatistics(sharedWithPeers(clusterState), System::nanoTime);
+        this.pulls = new PullStatistics(clusterState.peers(), System::nanoTime);
+        this.scrub = new ScrubStatistics(clusterState.partitions(), System::nanoTime);
+        JobContext node = new JobContext(
                 replicas.self().node(),
                 cluster,
                 replicas.gate()::isSource,
-                replicas.gate()::mayTell,
-                path::clientsOf,
+                replicas.gate()::mayServeCopies,
+                path::operationsInFlightAt,
                 replicas.newOutbox(),
                 replicas.clock());
         DialogueTable dialogues = new DialogueTable(DialogueTable.askerOf(boot, Coordinators.BACKGROUND));
-        Purging purging = new Purging(new PurgeMachine(known, namespaces, purge, dialogues.keep()), purges, node);
+        Purging purging = new Purging(new PurgeMachine(clusterState, namespaces, purge, dialogues.openPermanent()), purges, node);
         Restoring restoring =
-                new Restoring(new RestoreMachine(RestoreSettings.of(namespaces), dialogues.keep()), scrub, node);
-        HandoffMachine handoff = new HandoffMachine(replicas.self(), HandoffSettings.of(namespaces), dialogues.keep());
+                new Restoring(new RestoreMachine(RestoreSettings.of(namespaces), dialogues.openPermanent()), scrub, node);
+        HandoffMachine handoff = new HandoffMachine(replicas.self(), HandoffSettings.of(namespaces), dialogues.openPermanent());
         var filling =
-                new Filling.Ties(catchesUpAll, ties.listener().andThen(exchanges::note), progress -> moves = progress);
+                new Filling.Callbacks(catchesUpAll, ties.listener().andThen(exchanges::note), progress -> moves = progress);
         var jobs = new BackgroundActor.Jobs(
-                new Exchanges(new ExchangeMachine(known, exchange, dialogues), exchanges, ties, purging, node),
+                new Exchanges(new ExchangeMachine(clusterState, exchange, dialogues), exchanges, ties, purging, node),
                 new Pulls(
-                        new PullMachine(node.self(), PullSettings.of(TELL_AGAIN_MILLIS, exchange), dialogues),
+                        new PullMachine(node.self(), PullSettings.of(ANNOUNCE_AGAIN_MILLIS, exchange), dialogues),
                         pulls,
                         node),
                 purging,
                 new Handoffs(handoff, handoffs, node),
                 new Filling(new FillMachine(exchange, namespaces, dialogues), handoff, filling, node),
-                new Scrubbing(new ScrubMachine(known, reading, dialogues.keep(), boot), scrub, path.surveys(), node),
+                new Scrubbing(new ScrubMachine(clusterState, scrubSettings, dialogues.openPermanent(), boot), scrub, path.surveys(), node),
                 restoring,
                 new Audits(AuditSettings.DEFAULT, dialogues, node),
                 new Answers(
@@ -128,7 +128,7 @@ final class BackgroundWork {
                         new Answers.Sources(
                                 path.surveys(),
                                 new TableHoldings(
-                                        replicas.dataDirectory().objects().inPassing()),
+                                        replicas.dataDirectory().objects().uncached()),
                                 new TableHoldings(replicas.dataDirectory().objects())),
                         restoring,
                         node));
@@ -141,10 +141,10 @@ final class BackgroundWork {
 
     /// Updates the statistics after the partition map has changed.
     void follow() {
-        ClusterState known = cluster.get();
-        exchanges.follow(sharedWithPeers(known));
-        pulls.follow(known.peers());
-        scrub.follow(known.partitions());
+        ClusterState clusterState = cluster.get();
+        exchanges.follow(sharedWithPeers(clusterState));
+        pulls.follow(clusterState.peers());
+        scrub.follow(clusterState.partitions());
     }
 
     /// Returns the progress of the partition moves that involve this node.
@@ -152,37 +152,37 @@ final class BackgroundWork {
         return moves;
     }
 
-    private static Map<NodeId, int[]> sharedWithPeers(ClusterState known) {
+    private static Map<NodeId, int[]> sharedWithPeers(ClusterState clusterState) {
         Map<NodeId, int[]> shared = new TreeMap<>();
-        for (NodeId peer : known.peers()) {
+        for (NodeId peer : clusterState.peers()) {
             shared.put(
                     peer,
-                    known.sharedWith(peer).stream().mapToInt(Integer::intValue).toArray());
+                    clusterState.sharedWith(peer).stream().mapToInt(Integer::intValue).toArray());
         }
         return shared;
     }
 
     /// Checks whether the replicas of the given partitions agree.
     ///
-    /// @param reads whether the replicas also read and check every row
-    /// @param away the unreachable nodes, which are not asked
-    CompletionStage<AuditReport> verify(List<Integer> partitions, boolean reads, Set<NodeId> away) {
+    /// @param checksRows whether the replicas also read and check every row
+    /// @param unreachable the unreachable nodes, which are not asked
+    CompletionStage<AuditReport> verify(List<Integer> partitions, boolean checksRows, Set<NodeId> unreachable) {
         CompletableFuture<AuditReport> report = new CompletableFuture<>();
-        AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), partitions, reads, away);
+        AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), partitions, checksRows, unreachable);
         return ask(new BackgroundActor.Command.Verify(plan, report), report);
     }
 
     /// Collects the state of a key from each of its replicas.
     ///
-    /// @param away the unreachable nodes, which are not asked
-    CompletionStage<KeyReport> explain(Key key, Set<NodeId> away) {
+    /// @param unreachable the unreachable nodes, which are not asked
+    CompletionStage<KeyReport> explain(Key key, Set<NodeId> unreachable) {
         CompletableFuture<KeyReport> report = new CompletableFuture<>();
-        AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), List.of(), false, away);
+        AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), List.of(), false, unreachable);
         return ask(new BackgroundActor.Command.Explain(key, plan, report), report);
     }
 
-    private <R> CompletionStage<R> ask(BackgroundActor.Command question, CompletableFuture<R> report) {
-        if (!inbox.offer(question)) {
+    private <R> CompletionStage<R> ask(BackgroundActor.Command request, CompletableFuture<R> report) {
+        if (!inbox.offer(request)) {
             report.completeExceptionally(new AuditRefused("this node is overloaded; try again later"));
         }
         return report;

@@ -36,17 +36,17 @@ final class BrokerHost implements Broker.Host {
     /// unreachable.
     ///
     /// @param before the previous view, or null if there was none
-    static void show(MembershipView view, @Nullable MembershipView before, NodeId self, Broker broker) {
+    static void updateMembers(MembershipView view, @Nullable MembershipView before, NodeId self, Broker broker) {
         for (MemberView member : before == null ? List.<MemberView>of() : before.members()) {
             Introduction peer = member.peer();
             if (peer != null && view.member(member.node()) == null) {
-                broker.see(member.node(), peer.boot(), false);
+                broker.updatePeer(member.node(), peer.boot(), false);
             }
         }
         for (MemberView member : view.members()) {
             Introduction peer = member.peer();
             if (peer != null && !member.node().equals(self)) {
-                broker.see(member.node(), peer.boot(), member.reachable());
+                broker.updatePeer(member.node(), peer.boot(), member.reachable());
             }
         }
     }
@@ -64,8 +64,8 @@ final class BrokerHost implements Broker.Host {
 
     @Override
     public CompletableFuture<?> store(EventSetting setting) {
-        CompletableFuture<Boolean> tried = new CompletableFuture<>();
-        file.keep(setting, () -> tried.complete(true));
-        return tried;
+        CompletableFuture<Boolean> attempted = new CompletableFuture<>();
+        file.keep(setting, () -> attempted.complete(true));
+        return attempted;
     }
 }

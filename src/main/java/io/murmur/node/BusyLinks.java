@@ -36,7 +36,7 @@ record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> others
 
     /// Pauses the link to another node if the frame announces that this other node's shard is busy. May be called
     /// from any thread.
-    void note(NodeId from, ShardFrame frame) {
+    void pauseIfSenderIsBusy(NodeId from, ShardFrame frame) {
         if (frame.content().length() == 1 && frame.equals(OCCUPIED)) {
             actors.pauseLink(from, PAUSE_MILLIS);
         }

@@ -50,7 +50,7 @@ final class ClusterTracker implements ClusterView {
     private static final double MILLIS_PER_SECOND = 1e3;
 
     /// Whether a member is reachable, and the time at which its reachability last changed.
-    private record Contact(boolean reachable, long sinceNanos) {}
+    private record Reachability(boolean reachable, long sinceNanos) {}
 
     private final NodeId self;
 
@@ -60,7 +60,7 @@ final class ClusterTracker implements ClusterView {
     private final PekkoTransport transport;
     private final GossipView gossip;
     private final ClusterClock clock;
-    private final Map<NodeId, Contact> contacts = new TreeMap<>();
+    private final Map<NodeId, Reachability> contacts = new TreeMap<>();
     private volatile FormedCluster formed;
     private volatile @Nullable ClientEndpoints ownEndpoints;
     private volatile @Nullable MembershipView members;
@@ -113,11 +113,11 @@ final class ClusterTracker implements ClusterView {
     /// Applies a new view from the membership actor.
     synchronized void update(MembershipView view) {
         clock.follow(view.time());
-        noteContacts(view);
+        updateReachability(view);
         Map<NodeId, PeerDirectory.Entry> entries = new TreeMap<>();
         Map<NodeId, ClusterState.Member> known = new TreeMap<>();
         for (MemberView member : view.members()) {
-            known.put(member.node(), knownOf(member));
+            known.put(member.node(), stateOf(member));
             PeerDirectory.Entry entry = entryOf(member);
             if (entry != null) {
                 entries.put(member.node(), entry);
@@ -136,10 +136,10 @@ final class ClusterTracker implements ClusterView {
         listener = action;
     }
 
-    private static ClusterState.Member knownOf(MemberView member) {
+    private static ClusterState.Member stateOf(MemberView member) {
         Introduction peer = member.peer();
         return peer == null
-                ? ClusterState.STRANGER
+                ? ClusterState.UNKNOWN_MEMBER
                 : new ClusterState.Member(
                         peer.incarnation(), member.reachable() ? peer.boot() : ClusterState.SILENT, member.counts());
     }
@@ -150,24 +150,24 @@ final class ClusterTracker implements ClusterView {
         snapshotListener.accept(snapshot);
     }
 
-    private synchronized void noteContacts(MembershipView view) {
+    private synchronized void updateReachability(MembershipView view) {
         contacts.keySet().removeIf(node -> view.member(node) == null);
         for (MemberView member : view.members()) {
             boolean reachable = member.node().equals(self) || member.reachable();
-            Contact last = contacts.get(member.node());
+            Reachability last = contacts.get(member.node());
             if (last == null || last.reachable() != reachable) {
-                contacts.put(member.node(), new Contact(reachable, System.nanoTime()));
-                sayContact(member, reachable, last != null);
+                contacts.put(member.node(), new Reachability(reachable, System.nanoTime()));
+                logReachability(member, reachable, last != null);
             }
         }
         MembershipView before = members;
         boolean wasOff = before != null && before.clock().isOff();
         if (wasOff != view.clock().isOff()) {
-            sayClock(view.clock());
+            logClockState(view.clock());
         }
     }
 
-    private void sayContact(MemberView member, boolean reachable, boolean wasKnown) {
+    private void logReachability(MemberView member, boolean reachable, boolean wasKnown) {
         if (reachable && !member.node().equals(self)) {
             LOG.info("{} is reachable", member.name());
         } else if (!reachable && wasKnown) {
@@ -175,7 +175,7 @@ final class ClusterTracker implements ClusterView {
         }
     }
 
-    private static void sayClock(MembershipView.Clock clock) {
+    private static void logClockState(MembershipView.Clock clock) {
         if (clock.isOff()) {
             LOG.warn(
                     "This node's clock is {} ms {} the clocks of most other nodes. Until the clocks agree, this node"
@@ -222,7 +222,7 @@ final class ClusterTracker implements ClusterView {
     }
 
     private ClusterNode nodeOf(FormedCluster.Member member, @Nullable MemberView seen) {
-        ClientEndpoints endpoints = serversOf(member, seen);
+        ClientEndpoints endpoints = endpointsOf(member, seen);
         return new ClusterNode(
                 member.node(),
                 member.name(),
@@ -232,7 +232,7 @@ final class ClusterTracker implements ClusterView {
                 seen != null && seen.counts());
     }
 
-    private @Nullable ClientEndpoints serversOf(FormedCluster.Member member, @Nullable MemberView seen) {
+    private @Nullable ClientEndpoints endpointsOf(FormedCluster.Member member, @Nullable MemberView seen) {
         return member.node().equals(self) ? ownEndpoints : seen == null ? null : seen.endpoints();
     }
 
@@ -271,17 +271,17 @@ final class ClusterTracker implements ClusterView {
     /// Returns the addresses of the unreachable members.
     ///
     /// @param configured the configured addresses. A member without an address is left out.
-    List<InetSocketAddress> silent(ClusterSettings configured) {
+    List<InetSocketAddress> unreachableAddresses(ClusterSettings configured) {
         return formed.members().stream()
                 .filter(member -> !member.node().equals(self))
-                .filter(member -> !isHeard(member.node()))
+                .filter(member -> !isReachable(member.node()))
                 .flatMap(member -> configured.addressOf(member.name()).stream())
                 .map(address -> InetSocketAddress.createUnresolved(address.host(), address.port()))
                 .toList();
     }
 
     /// Returns whether this node and the given member can reach each other.
-    boolean isHeard(NodeId node) {
+    boolean isReachable(NodeId node) {
         MembershipView view = members;
         MemberView seen = view == null ? null : view.member(node);
         return seen != null && seen.reachable();
@@ -315,7 +315,7 @@ final class ClusterTracker implements ClusterView {
     private NodeView.Member describe(
             FormedCluster.Member member, @Nullable MemberView seen, ClusterSettings configured) {
         boolean isSelf = member.node().equals(self);
-        ClientEndpoints shown = serversOf(member, seen);
+        ClientEndpoints shown = endpointsOf(member, seen);
         String address =
                 configured.addressOf(member.name()).map(NodeAddress::target).orElse("");
         return new NodeView.Member(
@@ -328,7 +328,7 @@ final class ClusterTracker implements ClusterView {
                 seen != null && seen.answers(),
                 millisSinceChange(member.node()),
                 transport.stateOf(address),
-                heardOf(member.node()));
+                gossipReportOf(member.node()));
     }
 
     NodeStatus.Clock describeClock(double guardSeconds) {
@@ -338,7 +338,7 @@ final class ClusterTracker implements ClusterView {
         return new NodeStatus.Clock(lead, guardSeconds, unsure > guardSeconds ? unsure : null);
     }
 
-    private NodeStatus.@Nullable Heard heardOf(NodeId node) {
+    private NodeStatus.@Nullable GossipReport gossipReportOf(NodeId node) {
         DatedReport known = gossip.of(node);
         if (known == null) {
             return null;
@@ -352,7 +352,7 @@ final class ClusterTracker implements ClusterView {
                 }
             }
         }
-        return new NodeStatus.Heard(
+        return new NodeStatus.GossipReport(
                 gossip.ageSeconds(known),
                 condition.operationsPerSecond(),
                 condition.waiting(),
@@ -364,7 +364,7 @@ final class ClusterTracker implements ClusterView {
     }
 
     private synchronized long millisSinceChange(NodeId node) {
-        Contact contact = contacts.get(node);
+        Reachability contact = contacts.get(node);
         return contact == null ? 0 : (System.nanoTime() - contact.sinceNanos()) / NANOS_PER_MILLI;
     }
 

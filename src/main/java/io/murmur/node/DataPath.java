@@ -10,7 +10,7 @@ import io.murmur.actor.gossip.GossipActor;
 import io.murmur.actor.gossip.GossipView;
 import io.murmur.actor.replica.LaneActor;
 import io.murmur.actor.replica.ReaderActor;
-import io.murmur.actor.replica.ReplicaSupplies;
+import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.transport.TransferActor;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.gossip.GossipMachine;
@@ -52,7 +52,7 @@ final class DataPath {
     ///
     /// @param every the length of a gossip round
     /// @param operationsPerSecond the rate of client operations
-    record Gossip(
+    record GossipDependencies(
             FormedCluster formed,
             Duration every,
             GossipView view,
@@ -65,7 +65,7 @@ final class DataPath {
             return new GossipMachine(
                     new GossipMachine.Identity(self, boot),
                     members,
-                    GossipTable.ofNobody(members.count()),
+                    GossipTable.empty(members.count()),
                     GossipSettings.DEFAULT,
                     new SplittableRandom(boot));
         }
@@ -82,9 +82,9 @@ final class DataPath {
 
     private final ReplicaActorSettings actors;
     private final CoordinatorSettings settings;
-    private final ReplicaSupplies replicas;
+    private final ReplicaDependencies replicas;
     private final NamespaceSource namespaces;
-    private final Gossip condition;
+    private final GossipDependencies condition;
     private final Coordinators coordinators;
     private final List<Inbox<LaneActor.Command>> lanes = new ArrayList<>();
     private final List<Inbox<ReaderActor.Command>> readers = new ArrayList<>();
@@ -93,7 +93,7 @@ final class DataPath {
     private final LaneSurveys surveys;
     private final List<AtomicInteger> inFlight = new ArrayList<>();
     private final AtomicInteger recovering;
-    private volatile long replicasSum;
+    private volatile long replicasChecksum;
     private final CompletableFuture<Void> recovered = new CompletableFuture<>();
 
     /// @param laneCount the number of lanes
@@ -104,9 +104,9 @@ final class DataPath {
             ReplicaActorSettings actors,
             int coordinatorCount,
             CoordinatorSettings settings,
-            ReplicaSupplies replicas,
+            ReplicaDependencies replicas,
             NamespaceSource namespaces,
-            Gossip condition) {
+            GossipDependencies condition) {
         this.actors = actors;
         this.settings = settings;
         this.replicas = replicas;
@@ -153,7 +153,7 @@ final class DataPath {
     }
 
     /// Returns the dependencies that the actors share.
-    ReplicaSupplies replicas() {
+    ReplicaDependencies replicas() {
         return replicas;
     }
 
@@ -191,12 +191,12 @@ final class DataPath {
         for (int index = 0; index < coordinators.count(); index++) {
             NodeGuardian.start(guardian, coordinator(index, boot), "coordinator-" + index, Props.empty());
         }
-        NodeGuardian.start(guardian, GossipActor.create(gossipSupplies(boot), gossip), "gossip", Props.empty());
+        NodeGuardian.start(guardian, GossipActor.create(gossipActorDependencies(boot), gossip), "gossip", Props.empty());
         return recovered;
     }
 
-    private GossipActor.Supplies gossipSupplies(long boot) {
-        return new GossipActor.Supplies(
+    private GossipActor.Dependencies gossipActorDependencies(long boot) {
+        return new GossipActor.Dependencies(
                 condition.machine(replicas.self().node(), boot),
                 condition.every(),
                 this::condition,
@@ -208,12 +208,12 @@ final class DataPath {
     /// Returns the condition to gossip. The lanes reply asynchronously, so the checksum of the replicas is one gossip
     /// round old.
     private NodeCondition condition() {
-        surveys.sum(cluster().partitions(), sum -> replicasSum = sum);
+        surveys.sum(cluster().partitions(), sum -> replicasChecksum = sum);
         long epoch = cluster().partitionMap().epoch();
         return new NodeCondition(
                 epoch,
                 epoch,
-                replicasSum,
+                replicasChecksum,
                 Math.round(condition.operationsPerSecond().getAsDouble()),
                 inFlight(),
                 Math.max(0, condition.freeDiskBytes().getAsLong()));
@@ -247,7 +247,7 @@ final class DataPath {
     private Behavior<CoordinatorActor.Command> coordinator(int index, long boot) {
         AtomicInteger count = new AtomicInteger();
         inFlight.add(count);
-        var supplies = new CoordinatorActor.Supplies(
+        var dependencies = new CoordinatorActor.Dependencies(
                 number -> new CoordinatorMachine(cluster(), namespaces, settings, number),
                 replicas.cluster(),
                 replicas.self().node(),
@@ -255,12 +255,12 @@ final class DataPath {
                 replicas.clock(),
                 count);
         Duration tick = Duration.ofMillis(settings.limits().tickMillis());
-        return CoordinatorActor.create(supplies, coordinators, index, boot, tick);
+        return CoordinatorActor.create(dependencies, coordinators, index, boot, tick);
     }
 
     /// Returns the number of client operations in progress at a node. For another node, this is the last gossiped
     /// number.
-    int clientsOf(NodeId node) {
+    int operationsInFlightAt(NodeId node) {
         return node.equals(replicas.self().node())
                 ? inFlight()
                 : condition.view().waitingAt(node);

@@ -30,9 +30,9 @@ public final class DataSearch {
     /// Returns the directory to open, which may not exist yet.
     ///
     /// @throws BadSettings if both locations contain data
-    public static Path find(DataLocation folder) throws IOException, BadSettings {
-        Path path = folder.path();
-        Path former = folder.former();
+    public static Path find(DataLocation location) throws IOException, BadSettings {
+        Path path = location.path();
+        Path former = location.former();
         if (former == null
                 || !DataDirectory.isIn(former)
                 || Files.exists(former.resolve(MARK))
@@ -44,7 +44,7 @@ public final class DataSearch {
             + ", but earlier versions looked in " + former + ", and both directories contain data; configure the"
             + " absolute path of the right one"));
         }
-        leaveLink(path, former);
+        createLink(path, former);
         return former;
     }
 
@@ -52,7 +52,7 @@ public final class DataSearch {
         return path.equals(former) || (Files.exists(path) && Files.isSameFile(path, former));
     }
 
-    private static void leaveLink(Path path, Path former) {
+    private static void createLink(Path path, Path former) {
         String advice = "murmur.node.data means {}. This node uses the data in {} instead, where earlier versions"
         + " looked for it; ";
         try {
@@ -75,9 +75,9 @@ public final class DataSearch {
     /// Creates the marker file if the opened directory is at the new location of a relative path.
     ///
     /// @param opened the result of [#find]
-    public static void found(DataLocation folder, Path opened) throws IOException {
+    public static void markAsLocated(DataLocation location, Path opened) throws IOException {
         Path mark = opened.resolve(MARK);
-        if (folder.former() != null && opened.equals(folder.path()) && !Files.exists(mark)) {
+        if (location.former() != null && opened.equals(location.path()) && !Files.exists(mark)) {
             Files.createFile(mark);
         }
     }

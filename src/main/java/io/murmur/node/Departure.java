@@ -3,7 +3,7 @@ package io.murmur.node;
 import io.murmur.cluster.bootstrap.BootstrapStatus;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.machine.NodeId;
-import io.murmur.node.watch.NodeLife;
+import io.murmur.node.watch.NodeLifecycle;
 import io.murmur.server.http.NodeView;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -15,19 +15,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Departure {
 
     private final NodeId self;
-    private final NodeLife life;
+    private final NodeLifecycle life;
     private final Runnable drain;
-    private final Runnable beginAnew;
+    private final Runnable restart;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     private volatile boolean isDrained;
 
     /// @param drain closes the Redis server after the commands in progress have been answered. It blocks until then.
-    /// @param beginAnew restarts the node
-    Departure(NodeId self, NodeLife life, Runnable drain, Runnable beginAnew) {
+    /// @param restart restarts the node
+    Departure(NodeId self, NodeLifecycle life, Runnable drain, Runnable restart) {
         this.self = self;
         this.life = life;
         this.drain = drain;
-        this.beginAnew = beginAnew;
+        this.restart = restart;
     }
 
     /// Returns whether the node has stopped serving clients or is about to stop.
@@ -38,7 +38,7 @@ final class Departure {
     /// Returns whether this node is leaving and has not yet disconnected its clients. If the node holds no more
     /// replicas, this method also starts to disconnect them.
     boolean waitsForClients(FormedCluster formed) {
-        if (isLeaving(formed) && !formed.partitionMap().names(self) && !hasBegun()) {
+        if (isLeaving(formed) && !formed.partitionMap().involves(self) && !hasBegun()) {
             life.retire("this node has handed over its data and is leaving the cluster");
             begin();
         }
@@ -63,7 +63,7 @@ final class Departure {
     /// moment, the node restarts in order to serve again.
     void follow(FormedCluster formed) {
         if (hasBegun() && !isLeaving(formed)) {
-            beginAnew.run();
+            restart.run();
         }
     }
 

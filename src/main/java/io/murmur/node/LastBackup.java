@@ -27,7 +27,7 @@ final class LastBackup {
                         millis -> new BytesWriter(0).u8(FORMAT).i64(millis).toByteArray(),
                         LastBackup::decode,
                         "this node does not know the time of the last backup"));
-        show(file.read());
+        updateMetric(file.read());
     }
 
     private static long decode(byte[] bytes) {
@@ -38,15 +38,15 @@ final class LastBackup {
         return in.i64();
     }
 
-    void noteComplete() {
+    void recordCompletion() {
         long now = System.currentTimeMillis();
         file.keep(now);
-        show(now);
+        updateMetric(now);
     }
 
     /// Publishes the time for the metric of the backup's age. The metric is registered only once a backup exists, so
     /// that an alert can distinguish a missing backup from an old one.
-    private void show(long millis) {
+    private void updateMetric(long millis) {
         if (millis != NEVER && wallMillis.getAndSet(millis) == NEVER) {
             metrics.bindBackup(() -> Math.max(0, System.currentTimeMillis() - wallMillis.get()) / 1e3);
         }

@@ -66,7 +66,7 @@ final class LeaderlessModel implements ReplicationModel {
             BooleanSupplier catchesUpAll) {
         long boot = actors.self().boot();
         var recovered = path.start(actors.guardian(), isClean, sourcesNeeded() > 0, boot);
-        Consumer<ExchangeNotice> rebuilding = this::note;
+        Consumer<ExchangeNotice> rebuilding = this::recordExchange;
         background = new BackgroundWork(
                 actors.guardian(),
                 boot,
@@ -74,7 +74,7 @@ final class LeaderlessModel implements ReplicationModel {
                 settings.exchange(),
                 settings.scrub(),
                 PurgeSettings.DEFAULT,
-                new Exchanges.Ties(
+                new Exchanges.Callbacks(
                         this::sourcesNeeded,
                         () -> data.syncedChain() + cluster.changes(),
                         rebuilding.andThen(exchanged)),
@@ -86,7 +86,7 @@ final class LeaderlessModel implements ReplicationModel {
         return Objects.requireNonNull(background, "the model is started before the node serves");
     }
 
-    private synchronized void note(ExchangeNotice notice) {
+    private synchronized void recordExchange(ExchangeNotice notice) {
         if (data.isRebuilding()) {
             rebuild.note(notice);
         }
@@ -147,12 +147,12 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
-    public void recover(Set<NodeId> left) {
-        rebuild = Rebuild.among(left, node -> cluster.get().isReachable(node), Safeguards.ALL);
+    public void recover(Set<NodeId> survivors) {
+        rebuild = Rebuild.among(survivors, node -> cluster.get().isReachable(node), Safeguards.ALL);
     }
 
     @Override
-    public void recovered(Set<NodeId> left) {
+    public void recovered(Set<NodeId> survivors) {
         // Nothing to reset: another rebuild can begin only in a new process.
     }
 
@@ -191,12 +191,12 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
-    public CompletionStage<NodeView.Audited> verify(
-            List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away) {
+    public CompletionStage<NodeView.AuditResult> verify(
+            List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable) {
         long begunNanos = System.nanoTime();
         return background()
-                .verify(partitions, reads, away)
-                .thenApply(report -> new NodeView.Audited(
+                .verify(partitions, checksRows, unreachable)
+                .thenApply(report -> new NodeView.AuditResult(
                         report,
                         List.of(),
                         (System.nanoTime() - begunNanos) / 1e9,
@@ -204,8 +204,8 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
-    public CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away, boolean isLocal) {
-        return background().explain(key, away).thenApply(NodeView.MergedKey::new);
+    public CompletionStage<NodeView.KeyState> explain(Key key, Set<NodeId> unreachable, boolean isLocal) {
+        return background().explain(key, unreachable).thenApply(NodeView.LeaderlessKey::new);
     }
 
     @Override
@@ -235,7 +235,7 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
-    public Set<Integer> partitionsShort() {
+    public Set<Integer> partitionsWithoutWriteQuorum() {
         return partitionsShort(cluster.get(), cluster.current());
     }
 

@@ -33,7 +33,7 @@ import java.util.function.BiConsumer;
 
 /// Delivers each incoming message to the actor of this node that handles it. Thread-safe.
 ///
-/// @param partitions receives the frames for the shard, which runs the `raft` and `paxos` namespaces
+/// @param shardFrames receives the frames for the shard, which runs the `raft` and `paxos` namespaces
 /// @param lanes the inboxes of the lanes. Partition p belongs to lane p modulo the number of lanes.
 record MessageDispatcher(
         Coordinators coordinators,
@@ -43,7 +43,7 @@ record MessageDispatcher(
         Inbox<BackgroundActor.Command> background,
         Inbox<GossipActor.Command> gossip,
         Inbox<UserActor.Command> users,
-        BiConsumer<NodeId, ShardFrame> partitions,
+        BiConsumer<NodeId, ShardFrame> shardFrames,
         Broker broker,
         KeyStatistics keys,
         NodeClock clock)
@@ -65,32 +65,32 @@ record MessageDispatcher(
                 change(
                         of(lanes, change.routing().partition()),
                         new LaneActor.Command.Change(from, change, deadline(timing), clock.nanos()));
-            case ReplicaRequest.Look look ->
+            case ReplicaRequest.Query look ->
                 of(readers, look.routing().partition())
                         .offer(new ReaderActor.Command.Look(from, look, deadline(timing), clock.nanos()));
             case ShardFrame frame -> {
-                partitions.accept(from, frame);
+                shardFrames.accept(from, frame);
                 yield true;
             }
             case BrokerFrame frame -> {
                 broker.receive(from, frame);
                 yield true;
             }
-            case SyncMessage said -> background.offer(new BackgroundActor.Command.TakeSync(from, said));
-            case GossipMessage said -> gossip.offer(new GossipActor.Command.TakeGossip(from, said));
-            case UserMessage said -> users.offer(new UserActor.Command.TakeMessage(from, said));
+            case SyncMessage received -> background.offer(new BackgroundActor.Command.TakeSync(from, received));
+            case GossipMessage received -> gossip.offer(new GossipActor.Command.TakeGossip(from, received));
+            case UserMessage received -> users.offer(new UserActor.Command.TakeMessage(from, received));
             case ReplicaReply reply
-            when Coordinators.isOfBackground(reply.correlation()) ->
+            when Coordinators.isForBackgroundActor(reply.correlation()) ->
                 background.offer(new BackgroundActor.Command.TakeReply(from, reply));
             case ReplicaReply reply ->
                 coordinators.deliver(
                         new CoordinatorInput.Replied(from, reply, serviceTime(timing)), reply.correlation());
             case PeerMessage.Forward forward ->
                 coordinators.deliver(
-                        new CoordinatorInput.PeerSpoke(from, forward, serviceTime(timing)), forward.operation());
+                        new CoordinatorInput.PeerMessageReceived(from, forward, serviceTime(timing)), forward.operation());
             case PeerMessage.Forwarded result ->
                 coordinators.deliver(
-                        new CoordinatorInput.PeerSpoke(from, result, serviceTime(timing)), result.correlation());
+                        new CoordinatorInput.PeerMessageReceived(from, result, serviceTime(timing)), result.correlation());
             case ChunkMessage chunk -> transfers.offer(new TransferActor.Command.TakeChunk(from, chunk));
             case ReplicaNotice.VoidFound(var gap) -> coordinators.deliverToAny(new CoordinatorInput.VoidFound(gap));
             case ReplicaNotice.KeyExpired(var key) -> {
@@ -107,10 +107,10 @@ record MessageDispatcher(
     /// lost it. The sender retries such a change, and the queued copies would otherwise fill the memory. An object
     /// that anti-entropy has fetched is not dropped, because it is sent only once.
     private static boolean change(Inbox<LaneActor.Command> lane, LaneActor.Command.Change change) {
-        boolean isSentAgain = change.request() instanceof ReplicaRequest.Merge merge
+        boolean isRetriedBySender = change.request() instanceof ReplicaRequest.Merge merge
                 && merge.askedAt() == ReplicaRequest.Merge.UNASKED;
-        boolean isLost = isSentAgain && lane.bytes() > LANE_BYTES_MAX && change.objectBytes() > SMALL_BYTES;
-        return isLost || lane.offer(change);
+        boolean isDropped = isRetriedBySender && lane.bytes() > LANE_BYTES_MAX && change.objectBytes() > SMALL_BYTES;
+        return isDropped || lane.offer(change);
     }
 
     @Override

@@ -22,7 +22,7 @@ import io.murmur.node.transport.WaitingReport;
 import io.murmur.node.watch.CertificateWatch;
 import io.murmur.node.watch.Fatal;
 import io.murmur.node.watch.NodeGuardian;
-import io.murmur.node.watch.NodeLife;
+import io.murmur.node.watch.NodeLifecycle;
 import io.murmur.node.watch.PortWatch;
 import io.murmur.node.watch.ReadinessGate;
 import io.murmur.server.http.HttpServer;
@@ -82,7 +82,7 @@ public final class MurmurNode implements AutoCloseable {
     private final OpenDataDirectory opened;
     private final SharedUsers users;
     private final Consumer<String> fatal;
-    private final NodeLife life = new NodeLife();
+    private final NodeLifecycle life = new NodeLifecycle();
     private final NodeMetrics metrics = new NodeMetrics();
     private final NodeReport report;
     /// The TLS setup for client connections, or null if they are not encrypted.
@@ -92,10 +92,10 @@ public final class MurmurNode implements AutoCloseable {
     private final WaitingReport waiting;
     private final RecoveryState recoveries;
     /// The executor that runs the blocking steps of startup in sequence.
-    private final ExecutorService steps = Executors.newSingleThreadExecutor(Thread.ofPlatform()
+    private final ExecutorService startupExecutor = Executors.newSingleThreadExecutor(Thread.ofPlatform()
             .name("murmur-node")
             .daemon(true)
-            .uncaughtExceptionHandler((_, cause) -> lost("it cannot serve: " + cause))
+            .uncaughtExceptionHandler((_, cause) -> haltOnFailure("it cannot serve: " + cause))
             .factory());
     private final AtomicBoolean joining = new AtomicBoolean();
     private final AtomicBoolean stopping = new AtomicBoolean();
@@ -103,7 +103,7 @@ public final class MurmurNode implements AutoCloseable {
     private final CountDownLatch isOpen = new CountDownLatch(1);
     private @Nullable HttpServer httpServer;
     private volatile @Nullable ServingNode serving;
-    private volatile boolean anew;
+    private volatile boolean isRestarting;
 
     /// Whether the bootstrap has left this node outside any cluster. The node can then join only if a member admits
     /// it.
@@ -124,7 +124,7 @@ public final class MurmurNode implements AutoCloseable {
         NodeTls nodeTls = NodeTls.of(settings.tls().nodes(), settings.cluster().hosts(), certificates);
         metrics.bindNodeTls(nodeTls == null ? Map.of() : nodeTls.refused());
         this.system = ActorSystem.create(
-                NodeGuardian.create(this::lost), PekkoSettings.SYSTEM_NAME, PekkoTls.setup(settings.pekko(), nodeTls));
+                NodeGuardian.create(this::haltOnFailure), PekkoSettings.SYSTEM_NAME, PekkoTls.setup(settings.pekko(), nodeTls));
         CertificateWatch certificateWatch =
                 CertificateWatch.start(certificates, settings.tls().expiryWarning(), system, metrics);
         StorageExtension.of(system.classicSystem())
@@ -137,10 +137,10 @@ public final class MurmurNode implements AutoCloseable {
                 opened.dataDirectory(),
                 self,
                 this::stopDeclaredLost,
-                new NodeReplacement(opened.dataDirectory(), settings.place().name(), self, this::beginAnew));
+                new NodeReplacement(opened.dataDirectory(), settings.place().name(), self, this::restart));
         this.actors =
                 new NodeActors(system, settings, opened.dataDirectory(), localIdentity, recoveries, nodeTls, fatal);
-        this.waiting = actors.reportWaiting(sentence -> life.become(NodeView.State.FORMING, sentence));
+        this.waiting = actors.reportWaiting(message -> life.become(NodeView.State.FORMING, message));
         this.report = new NodeReport(
                 settings, opened.dataDirectory(), localIdentity, life, actors.statistics(), certificateWatch, metrics);
     }
@@ -208,7 +208,7 @@ public final class MurmurNode implements AutoCloseable {
                 system,
                 settings.http(),
                 tls,
-                new HttpServer.Sources(report, metrics::page, this::recovery, this::plans, users.users()));
+                new HttpServer.Sources(report, metrics::scrape, this::recovery, this::plans, users.users()));
         report.httpPort(httpServer.port());
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(
@@ -220,7 +220,7 @@ public final class MurmurNode implements AutoCloseable {
                         DUPLICATE_PAUSE, DUPLICATE_PAUSE, this::lookForDuplicate, system.executionContext());
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(SECOND, SECOND, recoveries::finishIfFilled, system.executionContext());
-        actors.startForming(this::bootstrapChanged, this::lost);
+        actors.startForming(this::bootstrapChanged, this::haltOnFailure);
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(JOIN_EVERY, JOIN_EVERY, this::askToJoin, system.executionContext());
     }
@@ -267,9 +267,9 @@ public final class MurmurNode implements AutoCloseable {
     private void watchPorts() {
         NodePlace place = settings.place();
         if (PortWatch.isFree(place.bindHost(), place.internalListenPort())) {
-            lost("it has stopped listening on its port for other nodes (murmur.ports.internal)");
+            haltOnFailure("it has stopped listening on its port for other nodes (murmur.ports.internal)");
         } else if (PortWatch.isFree(place.bindHost(), httpPort())) {
-            lost("its HTTP server has stopped listening");
+            haltOnFailure("its HTTP server has stopped listening");
         }
     }
 
@@ -279,7 +279,7 @@ public final class MurmurNode implements AutoCloseable {
         isOutside = status instanceof BootstrapStatus.Refused;
         switch (status) {
             case BootstrapStatus.SecondCluster(var finding) ->
-                lost(SecondClusterMark.set(opened.dataDirectory(), finding));
+                haltOnFailure(SecondClusterMark.set(opened.dataDirectory(), finding));
             case BootstrapStatus.WaitingFor _
             when settings.cluster().terms().members().size() == 1 ->
                 waiting.waitFor(
@@ -311,7 +311,7 @@ public final class MurmurNode implements AutoCloseable {
                 waiting.pause();
                 waiting.close();
                 if (joining.compareAndSet(false, true)) {
-                    steps.execute(() -> serve(formed));
+                    startupExecutor.execute(() -> serve(formed));
                 }
             }
         }
@@ -321,15 +321,15 @@ public final class MurmurNode implements AutoCloseable {
         synchronized (joining) {
             life.become(NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
         }
-        Departure departure = new Departure(actors.self().node(), life, this::sendClientsAway, this::beginAnew);
+        Departure departure = new Departure(actors.self().node(), life, this::disconnectClients, this::restart);
         try {
             // A restarted member knows its cluster before it listens for other nodes, so wait for open() to finish.
             isOpen.await();
             ServingNode node = new ServingNode(
                     settings, opened, users, actors, recoveries, report, metrics, tls, fatal, departure, formed);
             serving = node;
-            node.open(this::awaitMembers, () -> lost("its Redis server has stopped listening"));
-            ReadinessGate.awaitNone(
+            node.open(this::reportAwaitedMembers, () -> haltOnFailure("its Redis server has stopped listening"));
+            ReadinessGate.awaitNoObstacle(
                     node::obstacleToReadiness, obstacle -> life.become(NodeView.State.RECOVERING, obstacle));
             if (departure.hasBegun()) {
                 return;
@@ -338,7 +338,7 @@ public final class MurmurNode implements AutoCloseable {
                     NodeView.State.READY,
                     "serving on port " + node.redisPort()
                             + (report.singlePort() == 0 ? "" : ", as one single Redis on port " + report.singlePort()));
-            node.sayIfUnconfirmed();
+            node.warnIfUnconfirmed();
         } catch (IOException | ExecutionException | RuntimeException failed) {
             if (!stopping.get()) {
                 fatal.accept("cannot serve: " + StartRefused.causeOf(failed));
@@ -350,12 +350,12 @@ public final class MurmurNode implements AutoCloseable {
         }
     }
 
-    private void sendClientsAway() {
-        leave();
+    private void disconnectClients() {
+        serveGracePeriod();
         Objects.requireNonNull(serving).drain(settings.shutdown().drainMillis());
     }
 
-    private void awaitMembers(List<InetSocketAddress> running) {
+    private void reportAwaitedMembers(List<InetSocketAddress> running) {
         life.become(
                 NodeView.State.RECOVERING,
                 "its replicas are loaded; waiting for contact with " + listed(running)
@@ -370,21 +370,21 @@ public final class MurmurNode implements AutoCloseable {
 
     /// Stops this node because an operator has declared its data directory lost. Marks the directory first, so that
     /// the next start also refuses it.
-    private void stopDeclaredLost(String sentence) {
+    private void stopDeclaredLost(String message) {
         try {
-            opened.dataDirectory().markOldCopy(sentence);
+            opened.dataDirectory().markOldCopy(message);
         } catch (IOException failed) {
             LOG.error("The data directory could not be marked as lost: {}", failed.getMessage());
         }
         fatal.accept(
-                sentence + ". Start this node once with --accept-loss. It then fetches the data of the other nodes, and"
+                message + ". Start this node once with --accept-loss. It then fetches the data of the other nodes, and"
                 + " drops the keys that they have deleted");
     }
 
     /// Stops the node so that it is restarted. This happens when its data directory has taken over the identity of
     /// another node, or when it stays in a cluster that it was about to leave.
-    private void beginAnew() {
-        anew = true;
+    private void restart() {
+        isRestarting = true;
         // Use a thread that close() does not interrupt.
         Thread.ofPlatform().name("murmur-begins-anew").start(() -> {
             try {
@@ -401,14 +401,14 @@ public final class MurmurNode implements AutoCloseable {
     }
 
     /// Returns whether the node has stopped in order to be restarted.
-    public boolean beginsAnew() {
-        return anew;
+    public boolean wantsRestart() {
+        return isRestarting;
     }
 
     /// Halts the process because an essential component has failed. Does nothing during a shutdown.
-    private void lost(String sentence) {
+    private void haltOnFailure(String message) {
         if (!stopping.get()) {
-            fatal.accept(sentence);
+            fatal.accept(message);
         }
     }
 
@@ -448,10 +448,10 @@ public final class MurmurNode implements AutoCloseable {
         ServingNode node = serving;
         try {
             if (node != null) {
-                leave();
+                serveGracePeriod();
                 node.drain(settings.shutdown().drainMillis());
             }
-            steps.shutdownNow();
+            startupExecutor.shutdownNow();
             HttpServer server = httpServer;
             if (server != null) {
                 server.stop(HTTP_DRAIN_MILLIS);
@@ -471,9 +471,9 @@ public final class MurmurNode implements AutoCloseable {
         }
     }
 
-    /// Keeps serving for `murmur.shutdown.leave`, so that load balancers have time to notice that the node is not
-    /// ready.
-    private void leave() {
+    /// Keeps serving for `murmur.shutdown.serveGracePeriod`, so that load balancers have time to notice that the node
+    /// is not ready.
+    private void serveGracePeriod() {
         long until = System.nanoTime()
                 + TimeUnit.MILLISECONDS.toNanos(settings.shutdown().leaveMillis());
         while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {

@@ -17,7 +17,7 @@ import io.murmur.actor.transport.FrameActor;
 import io.murmur.actor.transport.FrameIntake;
 import io.murmur.actor.transport.TransferActor;
 import io.murmur.cluster.bootstrap.BootstrapStatus;
-import io.murmur.cluster.bootstrap.QuestionSender;
+import io.murmur.cluster.bootstrap.RequestSender;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.heartbeat.Contact;
@@ -36,7 +36,7 @@ import io.murmur.link.FrameLinks;
 import io.murmur.link.LinkThread;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
-import io.murmur.node.epochs.EpochMail;
+import io.murmur.node.epochs.EpochMessenger;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.MembershipSettings;
 import io.murmur.node.settings.NodeAddress;
@@ -96,16 +96,16 @@ final class NodeActors {
     private final @Nullable NodeTls tls;
     private final Consumer<String> fatal;
     private final Introduction self;
-    private final PeerAddresses answering;
+    private final PeerAddresses peerAddresses;
     private final FrameGreeter greeter;
     private final PekkoTransport transport;
     private final PeerDirectory peers = new PeerDirectory();
     private final LocalExchange exchange = new LocalExchange();
     private final FrameStatistics statistics = new FrameStatistics();
     private final Inbox<TransferActor.Command> transfers = new Inbox<>(TRANSFERS_WAITING_MAX);
-    private final Outbox.Ways ways;
+    private final Outbox.Routes ways;
     private final AddressBook addresses;
-    private final EpochMail epochs;
+    private final EpochMessenger epochs;
     private DataDirectoryStarts starts = DataDirectoryStarts.NONE;
     private volatile @Nullable FormedCluster current;
     private @Nullable ActorRef<BootstrapActor.Command> bootstrapActor;
@@ -134,24 +134,24 @@ final class NodeActors {
         this.localIdentity = localIdentity;
         Peer peer = localIdentity.self();
         this.self = new Introduction(settings.place().name(), peer.node(), peer.incarnation(), peer.boot());
-        this.answering = new PeerAddresses(
+        this.peerAddresses = new PeerAddresses(
                 settings.cluster().addresses(),
-                Network.OF_SYSTEM,
+                Network.SYSTEM,
                 Thread.ofPlatform().name("murmur-lookup").daemon(true)::start);
-        this.greeter = new FrameGreeter(system, localIdentity, settings.frames(), statistics, answering);
-        this.transport = new PekkoTransport(system, answering);
-        this.addresses = new AddressBook(settings.cluster(), settings.place().address(), answering, tls);
-        this.epochs = new EpochMail(settings, localIdentity, greeter, addresses, recoveries);
-        this.ways = new Outbox.Ways(localIdentity, exchange, peers, TransferActor.mailOf(transfers), statistics);
+        this.greeter = new FrameGreeter(system, localIdentity, settings.frames(), statistics, peerAddresses);
+        this.transport = new PekkoTransport(system, peerAddresses);
+        this.addresses = new AddressBook(settings.cluster(), settings.place().address(), peerAddresses, tls);
+        this.epochs = new EpochMessenger(settings, localIdentity, greeter, addresses, recoveries);
+        this.ways = new Outbox.Routes(localIdentity, exchange, peers, TransferActor.senderFor(transfers), statistics);
     }
 
     FrameStatistics statistics() {
         return statistics;
     }
 
-    /// Creates a report that passes messages to `teller` about the nodes that this node is waiting for.
-    WaitingReport reportWaiting(Consumer<String> teller) {
-        return new WaitingReport(teller, settings.cluster(), answering, Network.OF_SYSTEM);
+    /// Creates a report that passes messages to `listener` about the nodes that this node is waiting for.
+    WaitingReport reportWaiting(Consumer<String> listener) {
+        return new WaitingReport(listener, settings.cluster(), peerAddresses, Network.SYSTEM);
     }
 
     Introduction self() {
@@ -162,11 +162,11 @@ final class NodeActors {
         return addresses;
     }
 
-    EpochMail epochs() {
+    EpochMessenger epochs() {
         return epochs;
     }
 
-    Outbox.Ways ways() {
+    Outbox.Routes ways() {
         return ways;
     }
 
@@ -194,41 +194,41 @@ final class NodeActors {
 
     /// Starts to accept messages from other nodes and to search for this node's cluster.
     ///
-    /// @param lost called with a message if the listener for links from other nodes fails
+    /// @param onFailure called with a message if the listener for links from other nodes fails
     /// @throws IOException if the port for links cannot be bound
-    void startForming(Consumer<BootstrapStatus> changed, Consumer<String> lost) throws IOException {
+    void startForming(Consumer<BootstrapStatus> changed, Consumer<String> onFailure) throws IOException {
         var plan = new BootstrapActor.Plan(
-                new QuestionSender(self, settings.place().address().target()),
+                new RequestSender(self, settings.place().address().target()),
                 settings.cluster().terms(),
                 settings.bootstrap(),
                 new SecureRandom());
-        var surroundings = new BootstrapActor.Surroundings(
+        var environment = new BootstrapActor.Dependencies(
                 new BootstrapFile(dataDirectory.file(BootstrapFile.NAME)),
                 addresses.byName(),
                 greeter,
                 changed,
                 NodeClock.SYSTEM::now);
         ActorRef<BootstrapActor.Command> bootstrap =
-                NodeGuardian.start(system, BootstrapActor.create(plan, surroundings), "formation", Props.empty());
+                NodeGuardian.start(system, BootstrapActor.create(plan, environment), "formation", Props.empty());
         bootstrapActor = bootstrap;
         epochs.whenAdmitted(formed -> bootstrap.tell(new BootstrapActor.Command.HearEpoch(formed)));
         epochs.whenCalled((cluster, address) -> bootstrap.tell(new BootstrapActor.Command.HearCall(cluster, address)));
         if (tls != null) {
             tls.whenUnknownHostCalls(() -> bootstrap.tell(new BootstrapActor.Command.NoteRefusedCall()));
         }
-        HeartbeatDispatcher greetings = new HeartbeatDispatcher(bootstrap, answering, recoveries, epochs::receive);
+        HeartbeatDispatcher greetings = new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs::receive);
         heartbeats = greetings;
         listen(() -> new FrameIntake(
-                new FrameIntake.Ways(localIdentity, exchange, greetings, statistics), newOutbox(), settings.frames()));
+                new FrameIntake.Routes(localIdentity, exchange, greetings, statistics), newOutbox(), settings.frames()));
         if (links != null) {
-            links.whenBroken(() -> lost.accept("it has stopped listening for links from other nodes"));
+            links.whenBroken(() -> onFailure.accept("it has stopped listening for links from other nodes"));
         }
         var messages = new LargeMessages(
                 settings.frames(), settings.transfer(), localIdentity.self().boot());
         NodeGuardian.start(
                 system,
                 TransferActor.create(
-                        new TransferActor.Supplies(messages, peers, newOutbox(), exchange, NodeClock.SYSTEM),
+                        new TransferActor.Dependencies(messages, peers, newOutbox(), exchange, NodeClock.SYSTEM),
                         transfers),
                 "transfer",
                 Props.empty());
@@ -248,7 +248,7 @@ final class NodeActors {
         boolean isProxied = place.behindProxy().links() != 0;
         // Nodes behind proxies may share a host, so the other nodes cannot be assumed to use the same port as this
         // node.
-        greeter.use(
+        greeter.useLinks(
                 opened,
                 Network.seenByOthers(place.bindHost()),
                 isProxied ? place.linkPort() : opened.port(),
@@ -293,7 +293,7 @@ final class NodeActors {
 
     /// Records this start in the data directory. Other members use the recorded starts to distinguish the directory
     /// from a copy.
-    void noteStart(ReplicationModels models) throws IOException {
+    void recordStart(ReplicationModels models) throws IOException {
         starts = new StartsFile(dataDirectory.file(StartsFile.NAME))
                 .add(self.incarnation(), new DataDirectoryStarts.Start(self.boot(), models.openedProgress()));
     }
@@ -304,13 +304,13 @@ final class NodeActors {
 
     /// Stops this node because its data directory is an outdated copy. Marks the directory first, so that the next
     /// start also refuses it. The nodes that know the newer state may be unreachable at that start.
-    void stopOldCopy(String sentence) {
+    void stopOldCopy(String message) {
         try {
-            dataDirectory.markOldCopy(sentence);
+            dataDirectory.markOldCopy(message);
         } catch (IOException failed) {
             LOG.error("The data directory could not be marked as an outdated copy: {}", failed.getMessage());
         }
-        fatal.accept(sentence + ". Restore the newer data directory, or start this node with --accept-loss to continue"
+        fatal.accept(message + ". Restore the newer data directory, or start this node with --accept-loss to continue"
         + " with the remaining data");
     }
 
@@ -330,21 +330,21 @@ final class NodeActors {
             FeatureTracker features,
             ReplicationModels models,
             Supplier<Message> known) {
-        StateFile<PeerProgressTable> memories = new StateFile<>(
+        StateFile<PeerProgressTable> peerProgressFile = new StateFile<>(
                 dataDirectory.file("memories"),
                 new StateFile.Form<>(
                         PeerProgressTable.NONE,
                         PeerProgressTable::encode,
                         PeerProgressTable::decode,
                         "this node does not know the last progress of the other nodes' data directories"));
-        MembershipSettings pace = settings.membership();
+        MembershipSettings membershipSettings = settings.membership();
         var plan = new MembershipActor.Plan(
                 self,
                 formed,
                 endpoints,
-                memories.read(),
-                new MembershipLimits(pace.heartbeatMillis(), pace.unreachableMillis(), pace.clockGuardMillis()));
-        greeter.tell(features);
+                peerProgressFile.read(),
+                new MembershipLimits(membershipSettings.heartbeatMillis(), membershipSettings.unreachableMillis(), membershipSettings.clockGuardMillis()));
+        greeter.attachFeatureLevel(features);
         DuplicateNodes watch = watchForDuplicates(known, plainPorts);
         var stuck = new StuckConnections(system);
         var listeners = new MembershipActor.Listeners(
@@ -352,22 +352,22 @@ final class NodeActors {
                     tracker.update(view);
                     greeter.setConfirmed(view.isConfirmed());
                     outages.update(view);
-                    stuck.listenFor(portsOfSilent(view));
+                    stuck.setUnreachablePorts(portsOfUnreachable(view));
                 },
                 this::followTransport,
-                refused -> LOG.warn("Ignoring a peer: {}", refused.sentence()),
-                memories::keep,
-                oldCopy -> stopOldCopy(oldCopy.sentence()));
+                refused -> LOG.warn("Ignoring a peer: {}", refused.message()),
+                peerProgressFile::keep,
+                oldCopy -> stopOldCopy(oldCopy.message()));
         ActorRef<MembershipActor.Command> membership = NodeGuardian.start(
                 system,
                 MembershipActor.create(
                         plan,
-                        new MembershipActor.Surroundings(
+                        new MembershipActor.Dependencies(
                                 addresses.byName(),
                                 greeter,
                                 listeners,
                                 () -> progressOf(models),
-                                () -> pace.startAlone() || isLastOne(),
+                                () -> membershipSettings.startAlone() || isOnlySurvivor(),
                                 NodeClock.SYSTEM::now)),
                 "membership",
                 Props.empty());
@@ -376,7 +376,7 @@ final class NodeActors {
             heartbeats.open(
                     membership,
                     (process, port, address) ->
-                            reach(formed().nameOf(process.node()), process, port, address, membership),
+                            openLink(formed().nameOf(process.node()), process, port, address, membership),
                     watch,
                     features,
                     plainPorts);
@@ -386,13 +386,13 @@ final class NodeActors {
 
     /// Returns whether an operator has declared the data directories of all other members lost. No member is then
     /// left to confirm this node's start.
-    private boolean isLastOne() {
+    private boolean isOnlySurvivor() {
         Recovery known = recoveries.known();
         return known != null && known.leavesOnly(self.node(), formed().nodes());
     }
 
     private DuplicateNodes watchForDuplicates(Supplier<Message> epoch, PlainPorts plainPorts) {
-        ObservedAddress sighting = new ObservedAddress(
+        ObservedAddress ownAddress = new ObservedAddress(
                 self.node(),
                 self.boot(),
                 settings.place().address().target(),
@@ -400,7 +400,7 @@ final class NodeActors {
                 DataDirectoryStarts.NONE,
                 Contact.NOBODY);
         DuplicateNodes watch = new DuplicateNodes(
-                new DuplicateNodeDetector(sighting),
+                new DuplicateNodeDetector(ownAddress),
                 () -> starts,
                 node -> {
                     String name = formed().nameOf(node);
@@ -409,16 +409,16 @@ final class NodeActors {
                             : addresses
                                     .current()
                                     .addressOf(name)
-                                    .map(address -> answering.of(address.target()))
+                                    .map(address -> peerAddresses.of(address.target()))
                                     .orElse(null);
                 },
                 greeter,
                 fatal);
-        greeter.tellFirst(() -> {
+        greeter.prependToHeartbeats(() -> {
             Recovery known = recoveries.known();
             return known == null
-                    ? List.of(sighting, epoch.get(), plainPorts.own())
-                    : List.of(known, sighting, epoch.get(), plainPorts.own());
+                    ? List.of(ownAddress, epoch.get(), plainPorts.own())
+                    : List.of(known, ownAddress, epoch.get(), plainPorts.own());
         });
         duplicates = watch;
         return watch;
@@ -430,7 +430,7 @@ final class NodeActors {
         return watch != null && watch.isMisplaced();
     }
 
-    private void reach(
+    private void openLink(
             @Nullable String name,
             Peer process,
             int port,
@@ -481,7 +481,7 @@ final class NodeActors {
         }
     }
 
-    private Set<Integer> portsOfSilent(MembershipView view) {
+    private Set<Integer> portsOfUnreachable(MembershipView view) {
         return view.members().stream()
                 .filter(member -> !member.reachable())
                 .flatMap(member -> addresses.current().addressOf(member.name()).stream())

@@ -25,7 +25,7 @@ import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.watch.CertificateWatch;
-import io.murmur.node.watch.NodeLife;
+import io.murmur.node.watch.NodeLifecycle;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.TransactionService;
 import io.murmur.server.http.status.NodeStatus;
@@ -104,7 +104,7 @@ final class NodeReport implements NodeView {
     private final NodeSettings settings;
     private final DataDirectory dataDirectory;
     private final LocalIdentity localIdentity;
-    private final NodeLife life;
+    private final NodeLifecycle life;
     private final FrameStatistics frames;
     private final @Nullable CertificateWatch certificates;
     private final NodeMetrics metrics;
@@ -119,7 +119,7 @@ final class NodeReport implements NodeView {
             NodeSettings settings,
             DataDirectory dataDirectory,
             LocalIdentity localIdentity,
-            NodeLife life,
+            NodeLifecycle life,
             FrameStatistics frames,
             @Nullable CertificateWatch certificates,
             NodeMetrics metrics) {
@@ -153,7 +153,7 @@ final class NodeReport implements NodeView {
     }
 
     /// Adds the sources that exist once the node is a member of its cluster.
-    void serving(Membership now) {
+    void setMembership(Membership now) {
         now.models().bindMetrics(metrics);
         inCluster = now;
     }
@@ -187,62 +187,62 @@ final class NodeReport implements NodeView {
     }
 
     @Override
-    public CompletionStage<Audited> verify(List<Integer> partitions, boolean reads, long ticket) {
+    public CompletionStage<AuditResult> verify(List<Integer> partitions, boolean checksRows, long ticket) {
         Membership now = inCluster;
         if (now == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
-        return now.models().verify(partitions, reads, ticket, away());
+        return now.models().verify(partitions, checksRows, ticket, unreachable());
     }
 
-    private Set<NodeId> away() {
-        Set<NodeId> away = new TreeSet<>();
+    private Set<NodeId> unreachable() {
+        Set<NodeId> unreachable = new TreeSet<>();
         for (Member member : members()) {
             if (member.id() != null && !member.reachable()) {
-                away.add(member.id());
+                unreachable.add(member.id());
             }
         }
-        return away;
+        return unreachable;
     }
 
     @Override
-    public CompletionStage<Explained> explain(Key key, boolean isLocal) {
+    public CompletionStage<KeyState> explain(Key key, boolean isLocal) {
         Membership now = inCluster;
         if (now == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
-        Set<NodeId> away = away();
+        Set<NodeId> unreachable = unreachable();
         if (isLocal) {
-            members().stream().map(Member::id).filter(Objects::nonNull).forEach(away::add);
-            away.remove(identity().id());
+            members().stream().map(Member::id).filter(Objects::nonNull).forEach(unreachable::add);
+            unreachable.remove(identity().id());
         }
-        return now.models().explain(now.agreed().namespaces().of(key), key, away, isLocal);
+        return now.models().explain(now.agreed().namespaces().of(key), key, unreachable, isLocal);
     }
 
     @Override
-    public OutageHistory cuts() {
+    public OutageHistory outages() {
         Membership now = inCluster;
-        return now == null ? OutageHistory.NONE : now.outages().cuts();
+        return now == null ? OutageHistory.NONE : now.outages().history();
     }
 
     @Override
-    public CompletionStage<List<SeenCut>> cutsWithFates() {
+    public CompletionStage<List<OutageWithConflicts>> outagesWithConflicts() {
         return CompletableFuture.supplyAsync(
-                () -> cuts().newestFirst().stream()
-                        .map(outage -> new SeenCut(
+                () -> outages().newestFirst().stream()
+                        .map(outage -> new OutageWithConflicts(
                                 outage,
-                                outage.conflicts().stream().map(this::fateOf).toList()))
+                                outage.conflicts().stream().map(this::outcomeOf).toList()))
                         .toList(),
                 Thread::startVirtualThread);
     }
 
-    private ConflictOutcome fateOf(ConflictingKey conflict) {
+    private ConflictOutcome outcomeOf(ConflictingKey conflict) {
         Membership now = inCluster;
         Namespaces namespaces =
                 now == null ? settings.namespaces() : now.agreed().namespaces();
         ConflictRule rule = namespaces.of(conflict.key()).conflict();
         try {
-            byte[] row = dataDirectory.objects().inPassing().object(conflict.partition(), conflict.key());
+            byte[] row = dataDirectory.objects().uncached().object(conflict.partition(), conflict.key());
             return ConflictOutcome.of(row == null ? StoredObject.ABSENT : DataTypes.readObject(row), rule);
         } catch (IOException | MalformedBytes corrupt) {
             return ConflictOutcome.UNREADABLE;
@@ -252,14 +252,14 @@ final class NodeReport implements NodeView {
     @Override
     public Readiness readiness() {
         Readiness now = life.current();
-        String reservation = reservation();
-        return now.isReady() && reservation != null
-                ? new Readiness(now.state(), now.detail() + "; it " + reservation)
+        String servingRestriction = servingRestriction();
+        return now.isReady() && servingRestriction != null
+                ? new Readiness(now.state(), now.detail() + "; it " + servingRestriction)
                 : now;
     }
 
     @Override
-    public @Nullable String stuck() {
+    public @Nullable String stuckReason() {
         Membership now = inCluster;
         return now == null ? null : now.models().stuck();
     }
@@ -273,7 +273,7 @@ final class NodeReport implements NodeView {
     }
 
     /// Returns why this node does not serve requests from its own disk, or null if it does.
-    private @Nullable String reservation() {
+    private @Nullable String servingRestriction() {
         Membership now = inCluster;
         if (dataDirectory.isRebuilding()) {
             return "has lost data, and forwards client requests until it has fetched that data from the other nodes";
@@ -313,7 +313,7 @@ final class NodeReport implements NodeView {
     }
 
     /// Sets the source of the client activity, once the Redis server is bound.
-    void sample(Supplier<Activity> source) {
+    void setActivitySource(Supplier<Activity> source) {
         activity = source;
     }
 
@@ -325,12 +325,12 @@ final class NodeReport implements NodeView {
     @Override
     public List<Member> members() {
         Membership now = inCluster;
-        return now == null ? declared() : now.tracker().describe(now.addresses().get());
+        return now == null ? configuredMembers() : now.tracker().describe(now.addresses().get());
     }
 
     /// Returns the configured nodes. Before the cluster is formed, the configuration is the only information about
     /// the members.
-    private List<Member> declared() {
+    private List<Member> configuredMembers() {
         String self = settings.place().name();
         return settings.cluster().addresses().stream()
                 .map(node -> new Member(
@@ -360,11 +360,11 @@ final class NodeReport implements NodeView {
 
     private long partitionsFailingWrites() {
         Membership now = inCluster;
-        return now == null ? 0 : now.models().partitionsShort();
+        return now == null ? 0 : now.models().partitionsWithoutWriteQuorum();
     }
 
     /// Returns the number of partitions with fewer reachable replicas than a write in the default namespace needs.
-    long partitionsShort() {
+    long partitionsWithoutWriteQuorum() {
         Membership now = inCluster;
         if (now == null) {
             return 0;
@@ -443,9 +443,9 @@ final class NodeReport implements NodeView {
     }
 
     @Override
-    public NodeStatus.@Nullable Led led() {
+    public NodeStatus.@Nullable ConsensusPartitions consensusPartitions() {
         Membership now = inCluster;
-        return now == null ? null : now.models().status().led();
+        return now == null ? null : now.models().status().groups();
     }
 
     @Override

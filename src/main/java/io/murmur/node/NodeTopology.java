@@ -1,7 +1,7 @@
 package io.murmur.node;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
-import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
+import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
@@ -28,14 +28,14 @@ final class NodeTopology implements TopologyView {
 
     private final ClusterTracker tracker;
     private final CurrentCluster cluster;
-    private final RaftGroups raft;
+    private final ConsensusGroups consensus;
     private final NodeReport report;
     private final PlainPorts ports;
 
-    NodeTopology(ClusterTracker tracker, CurrentCluster cluster, RaftGroups raft, NodeReport report) {
+    NodeTopology(ClusterTracker tracker, CurrentCluster cluster, ConsensusGroups consensus, NodeReport report) {
         this.tracker = tracker;
         this.cluster = cluster;
-        this.raft = raft;
+        this.consensus = consensus;
         this.report = report;
         this.ports = new PlainPorts(tracker::members, report::singlePort, this::isServing);
     }
@@ -50,7 +50,7 @@ final class NodeTopology implements TopologyView {
         // values is older than its epoch.
         FormedCluster formed = tracker.formed();
         SlotOrder order = cluster.order();
-        GroupPlan plan = raft.plan();
+        GroupPlan plan = consensus.plan();
         return new Topology(
                 formed.cluster().toString(),
                 formed.partitionMap().epoch(),
@@ -60,14 +60,14 @@ final class NodeTopology implements TopologyView {
                         .toList(),
                 order.contacts(),
                 IntStream.range(0, plan.namespaces().size())
-                        .mapToObj(place -> groupsAt(place, plan))
+                        .mapToObj(namespaceIndex -> groupsAt(namespaceIndex, plan))
                         .toList());
     }
 
     @Override
     public List<Topology.Member> membersByPreference() {
         FormedCluster formed = tracker.formed();
-        GroupPlan plan = raft.plan();
+        GroupPlan plan = consensus.plan();
         GroupId group = defaultGroupOf(plan);
         List<NodeId> preferred = group == null ? List.of() : candidatesOf(group, plan);
         return tracker.current().nodes().stream()
@@ -90,7 +90,7 @@ final class NodeTopology implements TopologyView {
     @Override
     public boolean isCutOff() {
         ClusterState state = cluster.get();
-        GroupPlan plan = raft.plan();
+        GroupPlan plan = consensus.plan();
         GroupId group = defaultGroupOf(plan);
         if (group != null) {
             return !Objects.requireNonNull(plan.replicas().get(group)).isMajority(state::isReachable);
@@ -100,7 +100,7 @@ final class NodeTopology implements TopologyView {
         int reachable = state.reachableOf(nodes);
         return reachable < Quorums.majorityOf(nodes.size())
                 && !(namespace.sloppy() && reachable >= namespace.writeQuorum())
-                && report.partitionsShort() > 0;
+                && report.partitionsWithoutWriteQuorum() > 0;
     }
 
     private boolean isServing() {
@@ -119,20 +119,20 @@ final class NodeTopology implements TopologyView {
 
     private Topology.Member memberOf(ClusterNode node, FormedCluster formed) {
         FormedCluster.Member member = formed.member(node.id());
-        PlainPortTold told = node.self() ? ports.own() : ports.of(node.id());
-        return new Topology.Member(node, told.port(), member == null ? "" : member.zone(), told.isServing());
+        PlainPortAnnouncement plainPort = node.self() ? ports.own() : ports.of(node.id());
+        return new Topology.Member(node, plainPort.port(), member == null ? "" : member.zone(), plainPort.isServing());
     }
 
-    private Topology.Groups groupsAt(int place, GroupPlan plan) {
-        Namespace namespace = plan.namespaces().get(place);
-        List<GroupId> groups = namespace.kind() instanceof NamespaceKind.Raft ? plan.groupsAt(place) : List.of();
+    private Topology.Groups groupsAt(int namespaceIndex, GroupPlan plan) {
+        Namespace namespace = plan.namespaces().get(namespaceIndex);
+        List<GroupId> groups = namespace.kind() instanceof NamespaceKind.Raft ? plan.groupsAt(namespaceIndex) : List.of();
         return new Topology.Groups(
                 namespace,
                 groups.stream().map(group -> candidatesOf(group, plan)).toList());
     }
 
     private List<NodeId> candidatesOf(GroupId group, GroupPlan plan) {
-        ShardStatistics statistics = raft.statistics();
+        ShardStatistics statistics = consensus.statistics();
         NodeId leader = statistics == null ? null : statistics.leaders().get(group);
         List<NodeId> voters = Objects.requireNonNull(plan.replicas().get(group)).voters();
         return Stream.concat(Stream.ofNullable(leader), voters.stream()).toList();

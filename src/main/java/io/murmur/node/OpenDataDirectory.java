@@ -12,7 +12,7 @@ import io.murmur.storage.Identity;
 import io.murmur.storage.LayoutFile;
 import io.murmur.storage.Opening;
 import io.murmur.storage.StateFile;
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import io.murmur.storage.rows.RowFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,9 +34,9 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
     /// @param fatal called with a message if a write to the directory fails
     static OpenDataDirectory open(NodeSettings settings, boolean acceptLoss, Consumer<String> fatal)
             throws StartRefused {
-        DataLocation folder = settings.place().folder();
+        DataLocation location = settings.place().dataLocation();
         try {
-            Path found = DataSearch.find(folder);
+            Path found = DataSearch.find(location);
             Opening opening = DataDirectory.open(
                     found,
                     settings.storage(),
@@ -46,10 +46,10 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
                             "a write to the data directory failed, and the state of the disk is unknown until the log"
                             + " has been read again: " + failure.getMessage()));
             return switch (opening) {
-                case Opening.Refused(_, var sentence) ->
-                    throw new StartRefused(AcceptLossFile.addTo(sentence, found));
+                case Opening.Refused(_, var message) ->
+                    throw new StartRefused(AcceptLossFile.addTo(message, found));
                 case Opening.Opened opened -> {
-                    DataSearch.found(folder, found);
+                    DataSearch.markAsLocated(location, found);
                     yield accepted(opened, settings.lanes());
                 }
             };
@@ -57,8 +57,8 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
             throw new StartRefused(ambiguous.getMessage());
         } catch (IOException unusable) {
             throw new StartRefused(
-                    "the data directory " + folder.path() + " (murmur.node.data) cannot be used: "
-                            + FileTrouble.sentence(unusable),
+                    "the data directory " + location.path() + " (murmur.node.data) cannot be used: "
+                            + FileErrors.describe(unusable),
                     unusable);
         }
     }
@@ -68,9 +68,9 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
         DataDirectory dataDirectory = opened.dataDirectory();
         int lanes;
         try {
-            String second = SecondClusterMark.refusal(dataDirectory);
-            if (second != null) {
-                throw new StartRefused(second);
+            String secondClusterRefusal = SecondClusterMark.refusal(dataDirectory);
+            if (secondClusterRefusal != null) {
+                throw new StartRefused(secondClusterRefusal);
             }
             lanes = lanesOf(dataDirectory, configuredLanes);
             guardAgainstOtherReleases(dataDirectory);
@@ -117,8 +117,8 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
 
     private static int lanesOf(DataDirectory dataDirectory, int configured) throws StartRefused, IOException {
         return switch (LayoutFile.lanes(dataDirectory, configured)) {
-            case LayoutFile.Verdict.Refused(var sentence) ->
-                throw new StartRefused(AcceptLossFile.addTo(sentence, dataDirectory.folder()));
+            case LayoutFile.Verdict.Refused(var message) ->
+                throw new StartRefused(AcceptLossFile.addTo(message, dataDirectory.folder()));
             case LayoutFile.Verdict.Agreed(var lanes, var warning) -> {
                 if (warning != null) {
                     LOG.warn(warning);

@@ -14,26 +14,26 @@ import org.slf4j.LoggerFactory;
 final class RebuildWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RebuildWatch.class);
-    private static final Executor SOON =
+    private static final Executor POLL_DELAY =
             CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-    private static final Executor MUCH_LATER =
+    private static final Executor RETRY_DELAY =
             CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, Thread::startVirtualThread);
 
     private final DataDirectory dataDirectory;
     private final ReplicationModels models;
     private final BooleanSupplier knowsEpoch;
-    private final BooleanSupplier hasListened;
+    private final BooleanSupplier hasWaitedForMembers;
     private boolean hasAcceptedLoss;
     private boolean isClosed;
 
     /// @param knowsEpoch whether this node can be sure that its partition map lists all its partitions
-    /// @param hasListened whether members that are missing from that map have had time to contact this node
+    /// @param hasWaitedForMembers whether members that are missing from that map have had time to contact this node
     RebuildWatch(
             DataDirectory dataDirectory,
             ReplicationModels models,
             BooleanSupplier knowsEpoch,
-            BooleanSupplier hasListened) {
-        this.hasListened = hasListened;
+            BooleanSupplier hasWaitedForMembers) {
+        this.hasWaitedForMembers = hasWaitedForMembers;
         this.dataDirectory = dataDirectory;
         this.models = models;
         this.knowsEpoch = knowsEpoch;
@@ -45,14 +45,14 @@ final class RebuildWatch implements AutoCloseable {
         if (isClosed || !dataDirectory.isRebuilding()) {
             return;
         }
-        if (!hasAcceptedLoss && knowsEpoch.getAsBoolean() && hasListened.getAsBoolean()) {
+        if (!hasAcceptedLoss && knowsEpoch.getAsBoolean() && hasWaitedForMembers.getAsBoolean()) {
             hasAcceptedLoss = true;
             models.acceptLossOfSoleReplicas();
         }
         if (knowsEpoch.getAsBoolean() && models.isRebuilt()) {
             finish();
         } else {
-            SOON.execute(this::watch);
+            POLL_DELAY.execute(this::watch);
         }
     }
 
@@ -63,7 +63,7 @@ final class RebuildWatch implements AutoCloseable {
             + " acknowledges writes again");
         } catch (IOException failed) {
             LOG.error("The data directory has been rebuilt, but this could not be recorded: {}", failed.getMessage());
-            MUCH_LATER.execute(this::watch);
+            RETRY_DELAY.execute(this::watch);
         }
     }
 

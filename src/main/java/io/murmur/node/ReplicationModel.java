@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /// One way of replicating data, as the rest of the node sees it. The implementations are [LeaderlessModel] and
-/// [RaftModel]. The node calls all models through [ReplicationModels].
+/// [ConsensusModel]. The node calls all models through [ReplicationModels].
 ///
 /// No method has a default implementation, so a new model does not compile until it implements every responsibility.
 /// Implementations are thread-safe, and their queries do not block.
@@ -60,11 +60,11 @@ interface ReplicationModel extends AutoCloseable {
     int sourcesOfRebuild();
 
     /// Starts a recovery: an operator has declared all data directories lost, except those of the given nodes.
-    void recover(Set<NodeId> left);
+    void recover(Set<NodeId> survivors);
 
     /// Reports that the last recovery has refilled this node. The given nodes are the survivors of that recovery.
     /// Also called at each later start.
-    void recovered(Set<NodeId> left);
+    void recovered(Set<NodeId> survivors);
 
     /// Returns the hybrid time of the newest write on this node, or 0 if there is no write.
     long newestWrite();
@@ -90,22 +90,22 @@ interface ReplicationModel extends AutoCloseable {
 
     /// Compares the replicas of the given partitions. See [NodeView#verify].
     ///
-    /// @param away the unreachable nodes, which are not asked
-    CompletionStage<NodeView.Audited> verify(List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away);
+    /// @param unreachable the unreachable nodes, which are not asked
+    CompletionStage<NodeView.AuditResult> verify(List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable);
 
     /// Collects the state of a key from all its replicas. The key must be in a namespace that this model
     /// [stores][#stores].
     ///
-    /// @param away the unreachable nodes, which are not asked
+    /// @param unreachable the unreachable nodes, which are not asked
     /// @param isLocal whether to treat all other nodes as unreachable and not to wait for a leader
-    CompletionStage<NodeView.Explained> explain(Key key, Set<NodeId> away, boolean isLocal);
+    CompletionStage<NodeView.KeyState> explain(Key key, Set<NodeId> unreachable, boolean isLocal);
 
     /// Returns this model's part of the node's status.
     Status status();
 
     /// Returns the partitions in which writes to at least one namespace of this model fail because this node reaches
     /// too few replicas.
-    Set<Integer> partitionsShort();
+    Set<Integer> partitionsWithoutWriteQuorum();
 
     /// Registers the metrics of this model. Called once.
     void bindMetrics(NodeMetrics metrics);
@@ -116,9 +116,9 @@ interface ReplicationModel extends AutoCloseable {
     /// The statistics of one model, or the combined statistics of all models.
     ///
     /// @param storedBytes the approximate disk space that the rows use
-    /// @param led the state of the Raft and Paxos groups, or null if there are no groups
+    /// @param groups the state of the Raft and Paxos groups, or null if there are no groups
     record Status(
-            NodeStatus.Keys keys, long storedBytes, NodeStatus.Integrity integrity, NodeStatus.@Nullable Led led) {
+            NodeStatus.Keys keys, long storedBytes, NodeStatus.Integrity integrity, NodeStatus.@Nullable ConsensusPartitions groups) {
 
         Status plus(Status other) {
             NodeStatus.Integrity theirs = other.integrity;
@@ -133,7 +133,7 @@ interface ReplicationModel extends AutoCloseable {
                             Math.max(integrity.behindSeconds(), theirs.behindSeconds()),
                             Math.max(integrity.scrubAgeSeconds(), theirs.scrubAgeSeconds()),
                             integrity.flaws() + theirs.flaws()),
-                    led == null ? other.led : led);
+                    groups == null ? other.groups : groups);
         }
     }
 }

@@ -67,13 +67,13 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
     }
 
     @Override
-    public void recover(Set<NodeId> left) {
-        all.forEach(model -> model.recover(left));
+    public void recover(Set<NodeId> survivors) {
+        all.forEach(model -> model.recover(survivors));
     }
 
     @Override
-    public void recovered(Set<NodeId> left) {
-        all.forEach(model -> model.recovered(left));
+    public void recovered(Set<NodeId> survivors) {
+        all.forEach(model -> model.recovered(survivors));
     }
 
     long newestWrite() {
@@ -85,8 +85,8 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
         return joined(ReplicationModel::stuck);
     }
 
-    private @Nullable String joined(Function<ReplicationModel, @Nullable String> question) {
-        String answers = all.stream().map(question).filter(Objects::nonNull).collect(Collectors.joining(", and "));
+    private @Nullable String joined(Function<ReplicationModel, @Nullable String> query) {
+        String answers = all.stream().map(query).filter(Objects::nonNull).collect(Collectors.joining(", and "));
         return answers.isEmpty() ? null : answers;
     }
 
@@ -107,19 +107,19 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
     }
 
     /// Verifies the partitions in all models concurrently.
-    CompletionStage<NodeView.Audited> verify(List<Integer> partitions, boolean reads, long ticket, Set<NodeId> away) {
+    CompletionStage<NodeView.AuditResult> verify(List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable) {
         return all.stream()
-                .map(model -> model.verify(partitions, reads, ticket, away))
-                .reduce((one, other) -> one.thenCombine(other, NodeView.Audited::plus))
+                .map(model -> model.verify(partitions, checksRows, ticket, unreachable))
+                .reduce((one, other) -> one.thenCombine(other, NodeView.AuditResult::plus))
                 .orElseThrow();
     }
 
-    CompletionStage<NodeView.Explained> explain(Namespace namespace, Key key, Set<NodeId> away, boolean isLocal) {
+    CompletionStage<NodeView.KeyState> explain(Namespace namespace, Key key, Set<NodeId> unreachable, boolean isLocal) {
         return all.stream()
                 .filter(model -> model.stores(namespace))
                 .findFirst()
                 .orElseThrow()
-                .explain(key, away, isLocal);
+                .explain(key, unreachable, isLocal);
     }
 
     ReplicationModel.Status status() {
@@ -129,9 +129,9 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
                 .orElseThrow();
     }
 
-    long partitionsShort() {
+    long partitionsWithoutWriteQuorum() {
         return all.stream()
-                .flatMap(model -> model.partitionsShort().stream())
+                .flatMap(model -> model.partitionsWithoutWriteQuorum().stream())
                 .distinct()
                 .count();
     }

@@ -10,7 +10,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.NodeId;
 import io.murmur.node.epochs.EpochHost;
-import io.murmur.node.recovery.RecoveryOrder;
+import io.murmur.node.recovery.RecoveryHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 
 /// Checks whether this node serves again after a recovery (`murmur recover`). It reads from every partition as a
 /// client would, so the check covers every kind of namespace. Thread-safe.
-final class ServiceCheck implements RecoveryOrder.Service {
+final class ServiceCheck implements RecoveryHandler.Service {
 
     private static final long READ_MILLIS = 3_000;
     private static final int READS_AT_ONCE = 64;
@@ -50,11 +50,11 @@ final class ServiceCheck implements RecoveryOrder.Service {
     public List<String> waitsFor() {
         FormedCluster formed = epochs.formed();
         Recovery recovery = epochs.recovery();
-        ClusterState known = cluster.get();
+        ClusterState clusterState = cluster.get();
         List<String> waits = new ArrayList<>();
         List<String> absent = new ArrayList<>();
         for (FormedCluster.Member member : formed.members()) {
-            if (known.isReachable(member.node())) {
+            if (clusterState.isReachable(member.node())) {
                 continue;
             }
             if (epochs.isRunning(member)) {
@@ -65,12 +65,12 @@ final class ServiceCheck implements RecoveryOrder.Service {
                 absent.add(member.name() + (recovery.isVacant(member.node()) ? " (with an empty data directory)" : ""));
             }
         }
-        if (!absent.isEmpty() && !hasQuorums(formed, node -> !isAbsent(formed, known, node))) {
+        if (!absent.isEmpty() && !hasQuorums(formed, node -> !isAbsent(formed, clusterState, node))) {
             waits.add("more nodes to be started, since too few replicas are left: " + String.join(", ", absent));
         }
-        String self = String.valueOf(formed.nameOf(known.self()));
+        String self = String.valueOf(formed.nameOf(clusterState.self()));
         if (waits.isEmpty()
-                && !(isReady.getAsBoolean() && hasQuorums(formed, known::isReachable) && readsEverywhere())) {
+                && !(isReady.getAsBoolean() && hasQuorums(formed, clusterState::isReachable) && readsEverywhere())) {
             waits.add(self + " to serve all partitions");
         }
         // A cluster that has members of an earlier version cannot decide epochs, so it cannot choose new stewards.
@@ -83,9 +83,9 @@ final class ServiceCheck implements RecoveryOrder.Service {
         return waits;
     }
 
-    private boolean isAbsent(FormedCluster formed, ClusterState known, NodeId node) {
+    private boolean isAbsent(FormedCluster formed, ClusterState clusterState, NodeId node) {
         FormedCluster.Member member = formed.member(node);
-        return !known.isReachable(node) && (member == null || !epochs.isRunning(member));
+        return !clusterState.isReachable(node) && (member == null || !epochs.isRunning(member));
     }
 
     /// Returns whether the nodes that match `counts` form the read and write quorums of every namespace in every
@@ -104,11 +104,11 @@ final class ServiceCheck implements RecoveryOrder.Service {
     public boolean readsEverywhere() {
         int partitions = epochs.formed().terms().partitions();
         for (int first = 0; first < partitions; first += READS_AT_ONCE) {
-            List<CompletableFuture<Outcome>> answers = IntStream.range(
+            List<CompletableFuture<Outcome>> replies = IntStream.range(
                             first, Math.min(partitions, first + READS_AT_ONCE))
                     .mapToObj(this::read)
                     .toList();
-            if (!answers.stream().allMatch(answer -> answer.join() instanceof Outcome.Listed)) {
+            if (!replies.stream().allMatch(reply -> reply.join() instanceof Outcome.Listed)) {
                 return false;
             }
         }
@@ -116,9 +116,9 @@ final class ServiceCheck implements RecoveryOrder.Service {
     }
 
     private CompletableFuture<Outcome> read(int partition) {
-        CompletableFuture<Outcome> answer = new CompletableFuture<>();
+        CompletableFuture<Outcome> reply = new CompletableFuture<>();
         operations.submit(
-                new ClientOperation.List(partition, 0, 1, 0), READ_MILLIS, (outcome, _) -> answer.complete(outcome));
-        return answer;
+                new ClientOperation.List(partition, 0, 1, 0), READ_MILLIS, (outcome, _) -> reply.complete(outcome));
+        return reply;
     }
 }

@@ -9,7 +9,7 @@ import io.murmur.actor.gossip.GossipView;
 import io.murmur.actor.membership.StartsFile;
 import io.murmur.actor.replica.ReplicaGate;
 import io.murmur.actor.replica.ReplicaStatistics;
-import io.murmur.actor.replica.ReplicaSupplies;
+import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.message.Introduction;
@@ -36,7 +36,7 @@ import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.epochs.EpochHost;
 import io.murmur.node.epochs.Plans;
 import io.murmur.node.epochs.PrefixSearch;
-import io.murmur.node.recovery.RecoveryOrder;
+import io.murmur.node.recovery.RecoveryHandler;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.MembershipSettings;
@@ -54,7 +54,7 @@ import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.storage.DataDirectory;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import io.murmur.storage.StateFile;
 import io.murmur.tls.ServerTls;
 import io.murmur.tracking.LeaderlessChanges;
@@ -100,14 +100,14 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final OutageWatch outages;
     private final RebuildWatch rebuilding;
     private final DataPath path;
-    private final ClientOperations carriedOut;
+    private final ClientOperations unmeasuredOperations;
     private final MeasuredOperations operations;
     private final ClusterClock clock = new ClusterClock();
     private final ClusterTracker tracker;
     private final GossipView gossip;
     private final Broker broker;
     private final Tracking tracking;
-    private final RaftGroups raft;
+    private final ConsensusGroups consensus;
     private final LeaderlessModel leaderless;
     private final ReplicationModels models;
     private final EpochHost epochs;
@@ -159,7 +159,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         boolean hasServed = Files.exists(data.file(StartsFile.NAME).path());
         this.agreed =
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), formed);
-        agreed.overruled().forEach(sentence -> LOG.warn("The configuration differs from the cluster: {}", sentence));
+        agreed.overruled().forEach(message -> LOG.warn("The configuration differs from the cluster: {}", message));
         this.cluster = new CurrentCluster(
                 data.identity().actor(),
                 formed,
@@ -169,17 +169,17 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.tracker = actors.track(formed, cluster, gossip, clock);
         this.broker = openBroker();
         this.tracking = openTracking();
-        this.raft = new RaftGroups(RaftModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
-        var aroundRaft = new RaftGroups.Surroundings(
+        this.consensus = new ConsensusGroups(ConsensusModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
+        var consensusDependencies = new ConsensusGroups.Dependencies(
                 new Outbox(actors.ways(), settings.frames()),
                 new BusyLinks(
                         actors,
                         new Outbox(actors.ways(), settings.frames()),
-                        () -> others(node -> tracker.isConfirmed() && tracker.isHeard(node))),
+                        () -> others(node -> tracker.isConfirmed() && tracker.isReachable(node))),
                 broker,
                 tracking,
                 metrics.keys(),
-                tracker::isHeard,
+                tracker::isReachable,
                 tracker::hasDatabases,
                 this::mayTurnTimeBack,
                 features,
@@ -193,9 +193,9 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 settings.replicaActors(),
                 settings.coordinators(),
                 settings.coordinator(),
-                supplies(),
+                replicaDependencies(),
                 cluster,
-                new DataPath.Gossip(
+                new DataPath.GossipDependencies(
                         formed,
                         Duration.ofMillis(settings.membership().gossipMillis()),
                         gossip,
@@ -204,20 +204,20 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         formed.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
         this.leaderless = new LeaderlessModel(data, cluster, path, replicas);
         this.models =
-                new ReplicationModels(List.of(leaderless, new RaftModel(raft, settings, data, aroundRaft, cluster)));
-        this.rebuilding = new RebuildWatch(data, models, this::knowsEpoch, this::hasListened);
-        this.carriedOut = models.operations();
-        this.operations = new MeasuredOperations(carriedOut, metrics.operations(), metrics.delays(), System::nanoTime);
+                new ReplicationModels(List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, cluster)));
+        this.rebuilding = new RebuildWatch(data, models, this::knowsEpoch, this::hasWaitedForMembers);
+        this.unmeasuredOperations = models.operations();
+        this.operations = new MeasuredOperations(unmeasuredOperations, metrics.operations(), metrics.delays(), System::nanoTime);
         this.search = new PrefixSearch(
-                carriedOut,
+                unmeasuredOperations,
                 cluster,
                 formed.terms().partitions(),
                 () -> features.has(Feature.DATABASES) ? Key.DATABASES : 1);
         this.epochs =
                 new EpochHost(settings, data, formed, actors.epochs(), actors.addresses(), recoveries, features, this);
         tracker.whenUpdated(view -> {
-            BrokerHost.show(view, tracker.members(), actors.self().node(), broker);
-            recoveries.noteMembers(view, cluster.get().peers()::contains);
+            BrokerHost.updateMembers(view, tracker.members(), actors.self().node(), broker);
+            recoveries.recordMembers(view, cluster.get().peers()::contains);
         });
     }
 
@@ -232,7 +232,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 || (tracker.isConfirmed()
                         && (formed.epoch() == 1
                                 || recoveries.isFilling()
-                                || nodes.stream().filter(tracker::isHeard).count()
+                                || nodes.stream().filter(tracker::isReachable).count()
                                         >= Quorums.majorityOf(nodes.size())));
     }
 
@@ -250,14 +250,14 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         actors.every(Duration.ofSeconds(1), () -> {
             if (tracker.isConfirmed()) {
                 Now now = clock.now();
-                watch.look(now.nanos(), now.wallMillis(), HybridTime.millisOf(models.newestWrite()));
+                watch.check(now.nanos(), now.wallMillis(), HybridTime.millisOf(models.newestWrite()));
             }
         });
     }
 
     /// Returns whether this node has waited long enough for other members to contact it. The backup of a single node
     /// may date from before its cluster grew, and the node can learn this only when a member contacts it.
-    private boolean hasListened() {
+    private boolean hasWaitedForMembers() {
         Long since = listeningNanos;
         long waitNanos = formed.nodes().size() == 1
                 ? TimeUnit.MILLISECONDS.toNanos(settings.bootstrap().founderWaitMillis())
@@ -298,19 +298,19 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         OutageHistory::decode,
                         "this node does not know of earlier network partitions"));
         OutageLog log = new OutageLog(shared, file.read(), System.currentTimeMillis());
-        return new OutageWatch(self, log, replicas::namedCount, System::currentTimeMillis, file::keep);
+        return new OutageWatch(self, log, replicas::createdEventCount, System::currentTimeMillis, file::keep);
     }
 
-    private ReplicaSupplies supplies() {
+    private ReplicaDependencies replicaDependencies() {
         DataDirectory dataDirectory = opened.dataDirectory();
         var decider = new LaneDecider(cluster, settings.replica(), Safeguards.ALL);
         var gate = new ReplicaGate(
                 dataDirectory::hasRoom,
-                () -> dataDirectory.room() != Room.NONE,
+                () -> dataDirectory.room() != FreeSpace.NONE,
                 this::answers,
                 tracker::isClockOff,
                 recoveries::isFilling);
-        return new ReplicaSupplies(
+        return new ReplicaDependencies(
                 dataDirectory.identity().actor(),
                 dataDirectory,
                 decider,
@@ -325,7 +325,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 clock,
                 actors.ways(),
                 settings.frames(),
-                new ReplicaSupplies.Stops(fatal, actors::stopOldCopy));
+                new ReplicaDependencies.Stops(fatal, actors::stopOldCopy));
     }
 
     private boolean answers() {
@@ -342,12 +342,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         // These three steps must run before a rebuild can end, and before a recovery can start to refill the data
         // directory.
         models.prepare(formed, agreed);
-        actors.noteStart(models);
+        actors.recordStart(models);
         Promise promise = epochs.readPromise();
         recoveries.belongTo(
                 formed.cluster(), models, () -> cluster.get().partitions().isEmpty());
         actors.belongTo(
-                formed, path.dispatcher(actors.transfers(), users.inbox(), raft::receive, broker, metrics.keys()));
+                formed, path.dispatcher(actors.transfers(), users.inbox(), consensus::receive, broker, metrics.keys()));
         rebuilding.watch();
         leaderless
                 .start(
@@ -364,7 +364,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new Outbox(actors.ways(), settings.frames()),
                 features,
                 tracker::isConfirmed);
-        NodeTopology topology = new NodeTopology(tracker, cluster, raft, report);
+        NodeTopology topology = new NodeTopology(tracker, cluster, consensus, report);
         RedisServer bound = RedisServer.bind(
                 settings.redis(),
                 new RedisServer.Services(
@@ -376,12 +376,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         broker,
                         tracking,
                         new NodeStatistics(metrics.keys(), actors.statistics()::bytesIn, actors.statistics()::bytesOut),
-                        new LastBackup(opened.dataDirectory(), metrics)::noteComplete,
+                        new LastBackup(opened.dataDirectory(), metrics)::recordCompletion,
                         tls,
-                        raftServices()),
+                        consensusServices()),
                 new SecureRandom());
         server = bound;
-        report.sample(bound::activity);
+        report.setActivitySource(bound::activity);
         metrics.bindAccess(users.users().audit().counts());
         bound.whenBroken(() -> {
             if (!departure.hasBegun()) {
@@ -391,13 +391,13 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         metrics.bindServer(bound::connections, bound.statistics());
         metrics.bindGossip(() -> gossip.oldestSeconds(actors.self().node()));
         report.singlePort(bound.singlePort());
-        report.serving(new NodeReport.Membership(
+        report.setMembership(new NodeReport.Membership(
                 () -> agreed,
                 actors.addresses()::current,
                 tracker,
                 replicas,
                 models,
-                new RaftTransactions(raft, tracker::wallMillis),
+                new CrossGroupTransactionService(consensus, tracker::wallMillis),
                 outages,
                 bound::connections,
                 features,
@@ -407,18 +407,18 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new ClientEndpoints(settings.place().address().host(), bound.port(), report.httpPort());
         tracker.opened(endpoints);
         actors.startMembership(
-                formed, endpoints, topology.ports(), tracker, outages, features, models, epochs::withHeartbeat);
+                formed, endpoints, topology.ports(), tracker, outages, features, models, epochs::heartbeatAttachment);
         epochs.start(actors.guardian(), actors.self(), promise);
         listeningNanos = System.nanoTime();
         plans = new Plans(epochs, search, settings.exchange().bytesPerSecond());
         watchClocks();
         actors.every(Sentinel.TICK, bound.sentinel()::tick);
         lookForDuplicate();
-        MembershipSettings pace = settings.membership();
-        new ReadinessGate(pace.unreachableMillis(), pace.heartbeatMillis())
+        MembershipSettings membershipSettings = settings.membership();
+        new ReadinessGate(membershipSettings.unreachableMillis(), membershipSettings.heartbeatMillis())
                 .await(
-                        () -> new ReadinessGate.Sight(
-                                departure.hasBegun() ? List.of() : silent(), report.partitionsShort() == 0),
+                        () -> new ReadinessGate.View(
+                                departure.hasBegun() ? List.of() : unreachableAddresses(), report.partitionsWithoutWriteQuorum() == 0),
                         waiting);
         prepareUsers();
         if (!departure.hasBegun()) {
@@ -495,10 +495,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         }
         Set<Integer> done = models.caughtUp(moving);
         caughtUp.keySet().removeIf(partition -> moving.containsKey(partition) && !done.contains(partition));
-        boolean isHeldUp = moves.emptyEpoch() == known.epoch() && departure.waitsForClients(known);
+        boolean isWaitingForClients = moves.emptyEpoch() == known.epoch() && departure.waitsForClients(known);
         return new Steps.Facts(
                 new Moves.Done(caughtUp, moves.done().emptied()),
-                isHeldUp ? 0 : moves.emptyEpoch(),
+                isWaitingForClients ? 0 : moves.emptyEpoch(),
                 Steps.searches(known, self)
                         ? search.of(known, settings.redis().commandTimeoutMillis())
                         : Steps.Prefix.UNKNOWN);
@@ -515,8 +515,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     }
 
     @Override
-    public boolean isHeard(NodeId node) {
-        return tracker.isHeard(node);
+    public boolean isReachable(NodeId node) {
+        return tracker.isReachable(node);
     }
 
     @Override
@@ -530,17 +530,17 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         return plans;
     }
 
-    private RedisServer.RaftServices raftServices() {
+    private RedisServer.RaftServices consensusServices() {
         return new RedisServer.RaftServices(
-                raft::plan,
-                raft.commands(),
+                consensus::plan,
+                consensus.commands(),
                 new MeasuredCommands(metrics.operations(), metrics.delays()),
-                raft.thread());
+                consensus.thread());
     }
 
     /// Logs a warning if no other node has confirmed this start. The warning explains why this node refuses even
     /// commands that need no other node.
-    void sayIfUnconfirmed() {
+    void warnIfUnconfirmed() {
         if (!tracker.isConfirmed()) {
             LOG.warn("This node {}", NodeReport.UNCONFIRMED);
         }
@@ -548,7 +548,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     private void prepareUsers() throws InterruptedException {
         if (features.has(Feature.SHARED_USERS)) {
-            users.compareWith(others(tracker::isHeard));
+            users.compareWith(others(tracker::isReachable));
         }
         users.users().prepare();
     }
@@ -566,16 +566,16 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         return recovery;
     }
 
-    private RecoveryOrder recoveryOrder() {
+    private RecoveryHandler recoveryOrder() {
         var check = new ServiceCheck(
-                epochs, cluster, cluster, carriedOut, () -> report.readiness().isReady());
-        return new RecoveryOrder(
+                epochs, cluster, cluster, unmeasuredOperations, () -> report.readiness().isReady());
+        return new RecoveryHandler(
                 () -> formed, recoveries, tracker::members, models::newestWrite, models::sourcesOfRebuild, check);
     }
 
     /// Returns the addresses of the unreachable members.
-    private List<InetSocketAddress> silent() {
-        return tracker.silent(actors.addresses().current());
+    private List<InetSocketAddress> unreachableAddresses() {
+        return tracker.unreachableAddresses(actors.addresses().current());
     }
 
     /// Checks whether another process runs with this node's identity. Only an isolated node needs this check. A node

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 ///   immediately.
 public final class SlotOrder {
 
-    private static final long SCANS_LAST_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long TRANSITION_NANOS = TimeUnit.HOURS.toNanos(1);
 
     /// The progress of the change from the old order to the new order.
     public enum Phase {
@@ -66,7 +66,7 @@ public final class SlotOrder {
         if (!isSettled) {
             long now = nanos.getAsLong();
             changedNanos = changedNanos == 0 ? now : changedNanos;
-            isSettled = now - changedNanos >= SCANS_LAST_NANOS;
+            isSettled = now - changedNanos >= TRANSITION_NANOS;
         }
         return isSettled ? Phase.SETTLED : Phase.CHANGING;
     }

@@ -8,12 +8,12 @@ public final class StartRefused extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    public StartRefused(String sentence) {
-        super(sentence);
+    public StartRefused(String message) {
+        super(message);
     }
 
-    public StartRefused(String sentence, Throwable cause) {
-        super(sentence, cause);
+    public StartRefused(String message, Throwable cause) {
+        super(message, cause);
     }
 
     /// Returns the message of the first `IOException` in the chain of causes, because such messages are written for

@@ -80,30 +80,30 @@ public final class Broker {
     /// Creates a subscriber without subscriptions. Must be called on the event loop of its connection.
     public synchronized Subscriber subscriber(Subscriber.Outlet outlet) {
         FanOut fanOut =
-                fanOuts.computeIfAbsent(outlet.loop(), its -> new FanOut(its, settings.unreadBytesMax(), statistics));
+                fanOuts.computeIfAbsent(outlet.loop(), eventLoop -> new FanOut(eventLoop, settings.unreadBytesMax(), statistics));
         Subscriber subscriber = new Subscriber(this, fanOut, outlet);
         fanOut.add(subscriber);
         return subscriber;
     }
 
-    /// Changes the subscriber count of each topic by `by`. The result completes when all reachable nodes know the
+    /// Changes the subscriber count of each topic by `delta`. The result completes when all reachable nodes know the
     /// new counts.
     ///
     /// @param here queues the change on the subscriber's event loop. It runs under the broker's lock, so no message
     ///     can come between it and the new counts
-    synchronized CompletionStage<?> change(List<Topic> topics, int by, Supplier<CompletableFuture<?>> here) {
+    synchronized CompletionStage<?> change(List<Topic> topics, int delta, Supplier<CompletableFuture<?>> here) {
         long bytes = subscriptionBytes
-                + by * topics.stream().mapToLong(Topic::weight).sum();
+                + delta * topics.stream().mapToLong(Topic::weight).sum();
         if (bytes > settings.subscriptionBytesMax()) {
             throw new RejectedExecutionException(
                     "this node has reached its memory limit for subscriptions"
  + " (murmur.redis.pubsub.subscription-bytes-max); not executed");
         }
         subscriptionBytes = bytes;
-        statistics.subscriptions().add((long) by * topics.size());
+        statistics.subscriptions().add((long) delta * topics.size());
         for (Topic topic : topics) {
-            counts.set(topic, counts.of(topic) + by);
-            tellAll(new Update.Subscribed(topic, counts.of(topic)));
+            counts.set(topic, counts.of(topic) + delta);
+            sendToAll(new Update.Subscribed(topic, counts.of(topic)));
         }
         return topics.isEmpty() ? here.get() : CompletableFuture.allOf(here.get(), acknowledgedBy(remotes.values()));
     }
@@ -252,7 +252,7 @@ public final class Broker {
             return CompletableFuture.completedFuture(false);
         }
         eventSetting = setting;
-        tellAll(new Update.EventsSet(setting));
+        sendToAll(new Update.EventsSet(setting));
         return host.store(setting);
     }
 
@@ -274,17 +274,17 @@ public final class Broker {
 
     /// Updates the broker's view of another node: the id of its latest process, and whether membership finds it
     /// reachable.
-    public synchronized void see(NodeId node, long itsBoot, boolean isReachable) {
+    public synchronized void updatePeer(NodeId node, long remoteBoot, boolean isReachable) {
         RemoteBroker remote = remotes.get(node);
-        if (remote == null || remote.boot() != itsBoot) {
+        if (remote == null || remote.boot() != remoteBoot) {
             if (remote != null) {
-                remote.reach(false);
+                remote.setReachable(false);
             }
             remote = new RemoteBroker(
-                    boot, itsBoot, frame -> host.send(node, frame), this::beginStream, statistics.dropped());
+                    boot, remoteBoot, frame -> host.send(node, frame), this::beginStream, statistics.dropped());
             remotes.put(node, remote);
         }
-        remote.reach(isReachable);
+        remote.setReachable(isReachable);
         flushSoon();
     }
 
@@ -339,8 +339,8 @@ public final class Broker {
                 long updates = stream.updates();
                 var _ = delivered().thenRun(() -> applied(remote, stream, updates));
             }
-        } catch (MalformedBytes fault) {
-            LOG.warn("Dropped messages for subscribers from node {}: {}", from, fault.getMessage());
+        } catch (MalformedBytes malformed) {
+            LOG.warn("Dropped messages for subscribers from node {}: {}", from, malformed.getMessage());
         }
         flushSoon();
     }
@@ -355,7 +355,7 @@ public final class Broker {
         return remotes.values().stream().filter(wanted).toList();
     }
 
-    private void tellAll(Update update) {
+    private void sendToAll(Update update) {
         byte[] encoded = update.encode();
         remotes.values().forEach(remote -> remote.send(encoded));
         flushSoon();

@@ -32,11 +32,11 @@ final class FanOut {
     private static final long SLICE_NANOS_MIN = 50_000;
     private static final long SLICE_NANOS_MAX = 5_000_000;
     /// The number of mailboxes that one step fills. It is also the largest number of subscribers of a small topic.
-    private static final int FEW = 64;
+    private static final int SMALL_TOPIC_MAX = 64;
     /// The limits of one round, in mailbox entries and in message bytes. At either limit, no more messages are
     /// taken until all waiting sockets have had their turn. This slows publishers to the speed of this node, but
     /// never to that of a slow subscriber.
-    private static final int ROUND_PLACES = 256 << 10;
+    private static final int ROUND_ENTRIES = 256 << 10;
     private static final int ROUND_BYTES = 256 << 10;
 
     private final Loop loop;
@@ -47,10 +47,10 @@ final class FanOut {
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final Set<Topic> overrun = ConcurrentHashMap.newKeySet();
     /// All subscribers, each with the write queue that its last message used.
-    private final Map<Subscriber, Line> all = new HashMap<>();
+    private final Map<Subscriber, WriteQueue> all = new HashMap<>();
     private final Map<Topic, Set<Subscriber>> subscribers = new HashMap<>();
-    private final Line ofSmallTopics = new Line();
-    private final Line ofLargeTopics = new Line();
+    private final WriteQueue ofSmallTopics = new WriteQueue();
+    private final WriteQueue ofLargeTopics = new WriteQueue();
     /// The subscribers that the current task has not reached yet. [#visit] is the action to apply to each.
     private Iterator<Subscriber> rest = Collections.emptyIterator();
     private Consumer<Subscriber> visit = _ -> {};
@@ -72,12 +72,12 @@ final class FanOut {
             backlogBytes.addAndGet(-weight);
             int count = subscribers.getOrDefault(topic, Set.of()).size();
             statistics.delivered().add(count);
-            Line line = count <= FEW ? ofSmallTopics : ofLargeTopics;
-            line.count(count, push.weight());
+            WriteQueue writeQueue = count <= SMALL_TOPIC_MAX ? ofSmallTopics : ofLargeTopics;
+            writeQueue.count(count, push.weight());
             visitAll(topic, subscriber -> {
                 subscriber.mailbox().add(push);
-                line.add(subscriber);
-                all.put(subscriber, line);
+                writeQueue.add(subscriber);
+                all.put(subscriber, writeQueue);
             });
             delivering = push;
         });
@@ -93,7 +93,7 @@ final class FanOut {
                 visitAll(
                         topic,
                         subscriber ->
-                                subscriber.outlet().cut("its messages came faster than this node could send them"));
+                                subscriber.outlet().disconnect("its messages came faster than this node could send them"));
             });
         }
     }
@@ -164,16 +164,16 @@ final class FanOut {
         long began = System.nanoTime();
         long nanos = Math.clamp((began - scheduledNanos) / 2, SLICE_NANOS_MIN, SLICE_NANOS_MAX);
         try {
-            boolean goesOn = true;
-            while (goesOn) {
-                goesOn = fillMailboxes() && System.nanoTime() - began < nanos / 2;
+            boolean hasMore = true;
+            while (hasMore) {
+                hasMore = fillMailboxes() && System.nanoTime() - began < nanos / 2;
             }
             do {
-                goesOn = ofSmallTopics.writeOne();
-                goesOn |= ofLargeTopics.writeOne();
-            } while (goesOn && System.nanoTime() - began < nanos);
+                hasMore = ofSmallTopics.writeOne();
+                hasMore |= ofLargeTopics.writeOne();
+            } while (hasMore && System.nanoTime() - began < nanos);
             if (unreadBytes > unreadBytesMax) {
-                cutSlowest();
+                disconnectSlowest();
             }
         } finally {
             isScheduled.set(false);
@@ -197,7 +197,7 @@ final class FanOut {
             }
             task.run();
         }
-        for (int i = 0; i < FEW && rest.hasNext(); i++) {
+        for (int i = 0; i < SMALL_TOPIC_MAX && rest.hasNext(); i++) {
             Subscriber subscriber = rest.next();
             if (subscriber.takesMessages()) {
                 visit.accept(subscriber);
@@ -214,20 +214,20 @@ final class FanOut {
         return true;
     }
 
-    private void cutSlowest() {
+    private void disconnectSlowest() {
         Subscriber slowest = Collections.max(
                 all.keySet(),
                 Comparator.comparingLong(subscriber -> subscriber.mailbox().bytes()));
         slowest.outlet()
-                .cut("subscribers left too many messages unread, and this one had the most: "
+                .disconnect("subscribers left too many messages unread, and this one had the most: "
                         + slowest.mailbox().bytes() + " bytes");
     }
 
     /// The subscribers that wait for their sockets to be written, and the totals added to their mailboxes in this
     /// round.
-    private static final class Line {
+    private static final class WriteQueue {
         private final SequencedSet<Subscriber> due = new LinkedHashSet<>();
-        private long places;
+        private long entries;
         private long bytes;
 
         void add(Subscriber subscriber) {
@@ -236,12 +236,12 @@ final class FanOut {
 
         /// Counts a message. Starts a new round if no subscriber is waiting.
         void count(int receivers, long weight) {
-            places = receivers + (due.isEmpty() ? 0 : places);
+            entries = receivers + (due.isEmpty() ? 0 : entries);
             bytes = weight + (due.isEmpty() ? 0 : bytes);
         }
 
         boolean hasRoom() {
-            return due.isEmpty() || (places < ROUND_PLACES && bytes < ROUND_BYTES);
+            return due.isEmpty() || (entries < ROUND_ENTRIES && bytes < ROUND_BYTES);
         }
 
         boolean writeOne() {

@@ -20,8 +20,8 @@ final class IncomingStream {
     private final long number;
     private final TopicCounts counts = new TopicCounts();
     /// The received parts of an incomplete update.
-    private final List<ByteSlice> begun = new ArrayList<>();
-    private int begunBytes;
+    private final List<ByteSlice> partial = new ArrayList<>();
+    private int partialBytes;
     private boolean isListed;
     private long segments;
     private long updates;
@@ -61,14 +61,14 @@ final class IncomingStream {
         segments++;
         BytesReader in = new BytesReader(segment.bytes());
         while (!in.isAtEnd()) {
-            begun.add(in.slice(in.count(UPDATE_BYTES_MAX - begunBytes)));
-            begunBytes += begun.getLast().length();
+            partial.add(in.slice(in.count(UPDATE_BYTES_MAX - partialBytes)));
+            partialBytes += partial.getLast().length();
             if (in.u8() == 0) {
                 continue;
             }
-            ByteSlice whole = ByteChain.of(begun).slice(0, begunBytes);
-            begun.clear();
-            begunBytes = 0;
+            ByteSlice whole = ByteChain.of(partial).slice(0, partialBytes);
+            partial.clear();
+            partialBytes = 0;
             updates++;
             switch (Update.decode(whole)) {
                 case Update.Subscribed(var topic, var count) -> counts.set(topic, count);

@@ -80,18 +80,18 @@ public final class Mailbox {
     /// push.
     public void writeTo(ByteSink sink, RespVersion protocol, long until, int bytesMax) {
         wasLong |= ready.size() > SHORT;
-        int room = bytesMax;
-        while (written < until && room > 0) {
+        int bytesLeft = bytesMax;
+        while (written < until && bytesLeft > 0) {
             Push first = ready.element();
             if (offset == 0) {
                 sink.put(protocol == RespVersion.RESP3 ? '>' : '*');
                 offset++;
-                room--;
+                bytesLeft--;
             }
-            int length = Math.min(room, first.length() - offset);
+            int length = Math.min(bytesLeft, first.length() - offset);
             first.writeTo(sink, offset, length);
             offset += length;
-            room -= length;
+            bytesLeft -= length;
             if (offset == first.length()) {
                 removeFirst();
             }

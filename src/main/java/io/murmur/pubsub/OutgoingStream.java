@@ -25,7 +25,7 @@ final class OutgoingStream {
 
     private final long number;
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
-    private final ArrayDeque<Segment> underWay = new ArrayDeque<>();
+    private final ArrayDeque<Segment> inFlight = new ArrayDeque<>();
     /// The number of bytes of the first queued update that are already in segments.
     private int offset;
     private long waitingBytes;
@@ -64,7 +64,7 @@ final class OutgoingStream {
     /// Returns the next segment to send, or null if nothing is queued or the window is full.
     @Nullable
     Segment next() {
-        if (waiting.isEmpty() || underWay.size() >= WINDOW) {
+        if (waiting.isEmpty() || inFlight.size() >= WINDOW) {
             return null;
         }
         BytesWriter out = new BytesWriter((int) Math.min(waitingBytes, SEGMENT_BYTES + WEIGHT));
@@ -79,13 +79,13 @@ final class OutgoingStream {
             }
         }
         Segment segment = new Segment(segments++, Value.ofOwned(out.toByteArray()));
-        underWay.add(segment);
+        inFlight.add(segment);
         return segment;
     }
 
     /// Returns the segments that were sent and are not acknowledged yet.
-    List<Segment> underWay() {
-        return List.copyOf(underWay);
+    List<Segment> inFlight() {
+        return List.copyOf(inFlight);
     }
 
     /// Processes a receipt, and returns whether it shows progress.
@@ -95,8 +95,8 @@ final class OutgoingStream {
         }
         boolean hasMoved = receipt.updates() > applied;
         applied = Math.max(applied, receipt.updates());
-        while (!underWay.isEmpty() && underWay.element().sequence() < receipt.segments()) {
-            underWay.remove();
+        while (!inFlight.isEmpty() && inFlight.element().sequence() < receipt.segments()) {
+            inFlight.remove();
             hasMoved = true;
         }
         return hasMoved;

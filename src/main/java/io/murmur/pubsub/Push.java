@@ -14,14 +14,14 @@ final class Push {
     /// The estimated memory overhead of a push.
     private static final int WEIGHT = 48;
     /// The estimated memory of one entry in a subscriber's mailbox.
-    private static final int PLACE = 8;
+    private static final int ENTRY_WEIGHT = 8;
 
     /// The minimum size of a push that is moved off the heap.
-    private static final int OUTSIDE_BYTES_MIN = 4 << 10;
+    private static final int OFF_HEAP_BYTES_MIN = 4 << 10;
 
     private final int length;
     private ByteBuffer bytes;
-    private @Nullable Arena outside;
+    private @Nullable Arena offHeap;
     private int holders;
 
     /// @param bytes an encoded RESP array. A RESP3 push differs from it only in the first byte
@@ -36,8 +36,8 @@ final class Push {
         Reply name = Reply.bulk(channel.name().bytes());
         return ReplyEncoder.encode(
                 topic.kind() == Topic.Kind.PATTERN
-                        ? Reply.listing(word, Reply.bulk(topic.name().bytes()), name, Reply.bulk(payload))
-                        : Reply.listing(word, name, Reply.bulk(payload)),
+                        ? Reply.array(word, Reply.bulk(topic.name().bytes()), name, Reply.bulk(payload))
+                        : Reply.array(word, name, Reply.bulk(payload)),
                 RespVersion.RESP2);
     }
 
@@ -54,9 +54,9 @@ final class Push {
     /// generation, whose collection pauses the node.
     @SuppressWarnings("MustBeClosedChecker") // The last release closes the arena.
     void delivered() {
-        if (holders > 0 && length >= OUTSIDE_BYTES_MIN) {
+        if (holders > 0 && length >= OFF_HEAP_BYTES_MIN) {
             Arena arena = Arena.ofConfined();
-            outside = arena;
+            offHeap = arena;
             bytes = arena.allocate(length).asByteBuffer().put(bytes.clear());
         }
     }
@@ -67,14 +67,14 @@ final class Push {
 
     /// Adds a reference from a mailbox. Returns the additional memory in use.
     long retain() {
-        return PLACE + (holders++ == 0 ? weight() : 0);
+        return ENTRY_WEIGHT + (holders++ == 0 ? weight() : 0);
     }
 
     /// Removes a reference from a mailbox. Returns the memory that is freed.
     long release() {
-        if (--holders == 0 && outside != null) {
-            outside.close();
+        if (--holders == 0 && offHeap != null) {
+            offHeap.close();
         }
-        return PLACE + (holders == 0 ? weight() : 0);
+        return ENTRY_WEIGHT + (holders == 0 ? weight() : 0);
     }
 }

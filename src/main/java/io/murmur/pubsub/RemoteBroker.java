@@ -26,8 +26,8 @@ final class RemoteBroker {
 
     static final long TICK_MILLIS = 100;
     /// The number of ticks without progress after which a process that has never sent a frame counts as mute.
-    private static final int FIRST_PATIENCE = 15;
-    private static final int PATIENCE = 50;
+    private static final int FIRST_TIMEOUT_TICKS = 15;
+    private static final int TIMEOUT_TICKS = 50;
     /// The number of ticks between resends. It is more than one, because a tick may come right after a segment was
     /// sent.
     private static final int RESEND_TICKS = 2;
@@ -43,7 +43,7 @@ final class RemoteBroker {
     private IncomingStream incoming;
     private @Nullable OutgoingStream outgoing;
     private boolean isReachable;
-    private boolean hasSpoken;
+    private boolean hasReceivedFrame;
     private boolean owesReceipt;
     private int idleTicks;
 
@@ -63,7 +63,7 @@ final class RemoteBroker {
         return boot;
     }
 
-    void reach(boolean now) {
+    void setReachable(boolean now) {
         if (now && !isReachable) {
             open();
         } else if (!now) {
@@ -137,7 +137,7 @@ final class RemoteBroker {
             Consumer<Update.Published> messages,
             Consumer<EventSetting> settings,
             Consumer<Value> relayed) {
-        hasSpoken = true;
+        hasReceivedFrame = true;
         owesReceipt |= frame.wantsReceipt();
         if (isReachable && outgoing == null) {
             open();
@@ -192,13 +192,13 @@ final class RemoteBroker {
             idleTicks = 0;
             return;
         }
-        if (++idleTicks >= (hasSpoken ? PATIENCE : FIRST_PATIENCE)) {
+        if (++idleTicks >= (hasReceivedFrame ? TIMEOUT_TICKS : FIRST_TIMEOUT_TICKS)) {
             end();
         }
         if (idleTicks % RESEND_TICKS == 0) {
             OutgoingStream stream = outgoing;
             if (stream != null) {
-                stream.underWay().forEach(segment -> transmit(stream, segment));
+                stream.inFlight().forEach(segment -> transmit(stream, segment));
             }
             sendReceipt(true);
         }

@@ -25,7 +25,7 @@ public final class Subscriber {
         void writePushes();
 
         /// Closes the connection at once, and calls [Subscriber#close].
-        void cut(String reason);
+        void disconnect(String reason);
     }
 
     private final Broker broker;
@@ -116,7 +116,7 @@ public final class Subscriber {
     private Reply confirmation(Topic.Kind kind, String word, Reply name) {
         int left =
                 kind == Topic.Kind.SHARD_CHANNEL ? count(kind) : count(Topic.Kind.CHANNEL) + count(Topic.Kind.PATTERN);
-        return Reply.listing(kind.word(word), name, Reply.number(left));
+        return Reply.array(kind.word(word), name, Reply.number(left));
     }
 
     /// Puts confirmations into the mailbox. They come after the last message of an unsubscribed topic, and before

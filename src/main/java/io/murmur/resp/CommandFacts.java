@@ -53,12 +53,12 @@ public record CommandFacts(
     public CommandFacts {
         flags = List.copyOf(flags);
         categories = List.copyOf(categories);
-        boolean explains = switch (state) {
+        boolean isDocumented = switch (state) {
             case SERVED -> summary.endsWith(".");
             case RAFT -> summary.endsWith(".") && !meaning.isEmpty();
             case PLANNED, NEVER, PROBED -> !meaning.isEmpty();
         };
-        if (!name.equals(name.toUpperCase(Locale.ROOT)) || name.isBlank() || arity == 0 || !explains) {
+        if (!name.equals(name.toUpperCase(Locale.ROOT)) || name.isBlank() || arity == 0 || !isDocumented) {
             throw new IllegalArgumentException("the definition of the command \"" + name + "\" is incomplete");
         }
     }
@@ -108,7 +108,7 @@ public record CommandFacts(
     }
 
     /// Returns the name as `COMMAND` reports it: in lower case, with a `|` before a subcommand.
-    public String shownName() {
+    public String displayName() {
         return name.toLowerCase(Locale.ROOT).replace(' ', '|');
     }
 

@@ -79,8 +79,8 @@ public final class CommandTable {
                     CommandState.parse(cells.get(5)),
                     cells.get(6),
                     cells.get(7));
-        } catch (IllegalArgumentException fault) {
-            throw new IllegalArgumentException(fault.getMessage() + ": " + row, fault);
+        } catch (IllegalArgumentException cause) {
+            throw new IllegalArgumentException(cause.getMessage() + ": " + row, cause);
         }
     }
 
@@ -133,7 +133,7 @@ public final class CommandTable {
     }
 
     /// Returns the subcommands of `container`, whether or not they are supported.
-    public List<CommandFacts> under(CommandFacts container) {
+    public List<CommandFacts> subcommandsOf(CommandFacts container) {
         return all.stream()
                 .filter(facts -> facts.name().startsWith(container.name() + " "))
                 .toList();
@@ -150,8 +150,8 @@ public final class CommandTable {
     }
 
     /// Returns the supported subcommands of `container`.
-    public List<CommandFacts> servedUnder(CommandFacts container) {
-        return under(container).stream().filter(CommandFacts::isServed).toList();
+    public List<CommandFacts> servedSubcommandsOf(CommandFacts container) {
+        return subcommandsOf(container).stream().filter(CommandFacts::isServed).toList();
     }
 
     public @Nullable CommandFacts find(byte[] name) {

@@ -16,9 +16,9 @@ public sealed interface Decoded {
     record Complete(Request request) implements Decoded {}
 
     /// A request that was rejected and skipped to its end. The connection replies with the error and stays open.
-    record Skipped(Reply.Failure refusal) implements Decoded {}
+    record Skipped(Reply.Failure error) implements Decoded {}
 
     /// The bytes are not valid RESP. The connection replies with an error and then closes, because the start of the
     /// next request cannot be found.
-    record Garbage(String sentence) implements Decoded {}
+    record ProtocolError(String message) implements Decoded {}
 }

@@ -32,10 +32,10 @@ public final class GlobPattern {
     public boolean matches(byte[] text, LongConsumer work) {
         long steps = 0;
         int at = 0;
-        int in = 0;
+        int textAt = 0;
         int starAt = -1;
-        int starIn = 0;
-        while (in < text.length) {
+        int starTextAt = 0;
+        while (textAt < text.length) {
             steps += at < pattern.length && pattern[at] == '[' ? classEnd(at) - at : 1;
             if (steps >= STEPS_PER_REPORT) {
                 work.accept(steps);
@@ -43,13 +43,13 @@ public final class GlobPattern {
             }
             if (at < pattern.length && pattern[at] == '*') {
                 starAt = at++;
-                starIn = in;
-            } else if (at < pattern.length && fitsOne(at, text[in])) {
-                at = afterOne(at);
-                in++;
+                starTextAt = textAt;
+            } else if (at < pattern.length && matchesToken(at, text[textAt])) {
+                at = tokenEnd(at);
+                textAt++;
             } else if (starAt >= 0) {
                 at = starAt + 1;
-                in = ++starIn;
+                textAt = ++starTextAt;
             } else {
                 return false;
             }
@@ -73,16 +73,16 @@ public final class GlobPattern {
         return Arrays.copyOf(pattern, end);
     }
 
-    private boolean fitsOne(int at, byte letter) {
+    private boolean matchesToken(int at, byte letter) {
         return switch (pattern[at]) {
             case '?' -> true;
-            case '[' -> fitsClass(at, letter);
+            case '[' -> matchesClass(at, letter);
             case '\\' -> pattern[at + 1 < pattern.length ? at + 1 : at] == letter;
             default -> pattern[at] == letter;
         };
     }
 
-    private int afterOne(int at) {
+    private int tokenEnd(int at) {
         return switch (pattern[at]) {
             case '[' -> classEnd(at);
             case '\\' -> Math.min(at + 2, pattern.length);
@@ -100,7 +100,7 @@ public final class GlobPattern {
         return Math.min(next + 1, pattern.length);
     }
 
-    private boolean fitsClass(int at, byte letter) {
+    private boolean matchesClass(int at, byte letter) {
         int next = at + 1;
         boolean negated = next < pattern.length && pattern[next] == '^';
         next += negated ? 1 : 0;

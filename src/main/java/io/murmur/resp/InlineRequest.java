@@ -11,7 +11,7 @@ final class InlineRequest {
 
     private static final String BLANKS = " \t\0\013\f\r\n";
     private static final String ESCAPED = "nrtba";
-    private static final String MEANT = "\n\r\t\b\007";
+    private static final String UNESCAPED = "\n\r\t\b\007";
 
     private final byte[] line;
     private final int end;
@@ -85,7 +85,7 @@ final class InlineRequest {
             at += 2;
         } else {
             int index = ESCAPED.indexOf(letter);
-            word.u8(index >= 0 ? MEANT.charAt(index) : letter);
+            word.u8(index >= 0 ? UNESCAPED.charAt(index) : letter);
         }
     }
 

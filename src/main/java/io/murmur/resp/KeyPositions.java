@@ -53,7 +53,7 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         }
     }
 
-    private static final String MISCOUNTED = "Invalid arguments specified for command";
+    private static final String INVALID_ARGUMENTS = "Invalid arguments specified for command";
 
     public KeyPositions {
         uses = List.copyOf(uses);
@@ -98,9 +98,9 @@ public record KeyPositions(int first, int last, int step, Further further, int f
     }
 
     private void addCounted(Request request, int min, List<Integer> positions) {
-        long count = request.number(furtherAt, MISCOUNTED);
+        long count = request.number(furtherAt, INVALID_ARGUMENTS);
         if (count < min || count >= request.size() - furtherAt) {
-            throw new CommandError(MISCOUNTED);
+            throw new CommandError(INVALID_ARGUMENTS);
         }
         IntStream.rangeClosed(furtherAt + 1, furtherAt + (int) count).forEach(positions::add);
     }
@@ -111,11 +111,11 @@ public record KeyPositions(int first, int last, int step, Further further, int f
             // Skip the names of the group and the consumer, because either could be `STREAMS`.
             at += request.is(at, "GROUP") ? 3 : 1;
         }
-        int behind = request.size() - 1 - at;
-        if (behind <= 0 || behind % 2 != 0) {
-            throw new CommandError(MISCOUNTED);
+        int following = request.size() - 1 - at;
+        if (following <= 0 || following % 2 != 0) {
+            throw new CommandError(INVALID_ARGUMENTS);
         }
-        IntStream.rangeClosed(at + 1, at + behind / 2).forEach(positions::add);
+        IntStream.rangeClosed(at + 1, at + following / 2).forEach(positions::add);
     }
 
     private void addStored(Request request, List<Integer> positions) {

@@ -13,8 +13,8 @@ public final class Reals {
 
     /// Parses a number, which may be infinite.
     ///
-    /// @throws CommandError with the message `complaint` if the text is not a valid number
-    public static double parse(byte[] text, String complaint) {
+    /// @throws CommandError with the message `errorMessage` if the text is not a valid number
+    public static double parse(byte[] text, String errorMessage) {
         String number = new String(text, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
         double real = switch (number) {
             case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
@@ -22,7 +22,7 @@ public final class Reals {
             default -> finite(number);
         };
         if (Double.isNaN(real)) {
-            throw new CommandError(complaint);
+            throw new CommandError(errorMessage);
         }
         return real + 0.0;
     }

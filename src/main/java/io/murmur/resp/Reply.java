@@ -11,15 +11,15 @@ import java.util.List;
 public sealed interface Reply {
 
     /// An integer.
-    record Whole(long value) implements Reply {}
+    record Int(long value) implements Reply {}
 
     /// A double, which may be infinite. In RESP2 it is sent as a bulk string.
     record Real(double value) implements Reply {
 
         /// The magnitude up to which Redis writes a whole number with all its digits.
         private static final double WHOLE_MAX = 0x1p62;
-        private static final int ZEROS_BEHIND_MAX = 7;
-        private static final int ZEROS_BEFORE_MAX = 4;
+        private static final int TRAILING_ZEROS_MAX = 7;
+        private static final int LEADING_ZEROS_MAX = 4;
 
         /// Formats this number as Redis does, with the shortest text that parses back to the same double.
         public String text() {
@@ -33,8 +33,8 @@ public sealed interface Reply {
             String digits = shortest.unscaledValue().abs().toString();
             int exponent = digits.length() - shortest.scale() - 1;
             boolean isPlain = shortest.scale() <= 0
-                    ? exponent < digits.length() + ZEROS_BEHIND_MAX
-                    : shortest.scale() < ZEROS_BEHIND_MAX || Math.abs(exponent) < ZEROS_BEFORE_MAX;
+                    ? exponent < digits.length() + TRAILING_ZEROS_MAX
+                    : shortest.scale() < TRAILING_ZEROS_MAX || Math.abs(exponent) < LEADING_ZEROS_MAX;
             if (isPlain) {
                 return shortest.toPlainString();
             }
@@ -52,44 +52,44 @@ public sealed interface Reply {
     /// An error.
     ///
     /// @param code the first word of the error, in upper case, which programs check
-    /// @param sentence the rest of the error, which is meant for people
-    record Failure(String code, String sentence) implements Reply {
+    /// @param message the rest of the error, which is meant for people
+    record Failure(String code, String message) implements Reply {
 
         /// Returns the full text of the error, as the client receives it.
         public String text() {
-            return sentence.isEmpty() ? code : code + " " + sentence;
+            return message.isEmpty() ? code : code + " " + message;
         }
     }
 
     /// A boolean. In RESP2 it is sent as 1 or 0.
-    record Truth(boolean value) implements Reply {}
+    record Bool(boolean value) implements Reply {}
 
     /// The null reply, which stands for a missing value.
     record Null() implements Reply {}
 
     /// The null array. Only RESP2 distinguishes it from [Null].
-    record NoListing() implements Reply {}
+    record NullArray() implements Reply {}
 
     /// A verbatim string: text of several lines that clients display unchanged.
     record Verbatim(String text) implements Reply {}
 
     /// An array.
-    record Listing(List<Reply> elements) implements Reply {
-        public Listing {
+    record Array(List<Reply> elements) implements Reply {
+        public Array {
             elements = List.copyOf(elements);
         }
     }
 
     /// A set.
-    record Unordered(List<Reply> elements) implements Reply {
-        public Unordered {
+    record Set(List<Reply> elements) implements Reply {
+        public Set {
             elements = List.copyOf(elements);
         }
     }
 
     /// A map. Its elements are names and values in alternating order.
-    record Pairs(List<Reply> elements) implements Reply {
-        public Pairs {
+    record Map(List<Reply> elements) implements Reply {
+        public Map {
             elements = List.copyOf(elements);
             if (elements.size() % 2 != 0) {
                 throw new IllegalArgumentException("a map reply has a name without a value");
@@ -137,15 +137,15 @@ public sealed interface Reply {
     }
 
     static Reply number(long value) {
-        return new Whole(value);
+        return new Int(value);
     }
 
-    static Reply listing(Reply... elements) {
-        return new Listing(Arrays.asList(elements));
+    static Reply array(Reply... elements) {
+        return new Array(Arrays.asList(elements));
     }
 
-    static Reply pairs(Reply... elements) {
-        return new Pairs(Arrays.asList(elements));
+    static Reply map(Reply... elements) {
+        return new Map(Arrays.asList(elements));
     }
 
     /// Returns an array of bulk strings.
@@ -154,11 +154,11 @@ public sealed interface Reply {
         for (String text : texts) {
             elements.add(bulk(text));
         }
-        return new Listing(elements);
+        return new Array(elements);
     }
 
     /// Returns an error with the code `ERR`.
-    static Reply error(String sentence) {
-        return new Failure("ERR", sentence);
+    static Reply error(String message) {
+        return new Failure("ERR", message);
     }
 }

@@ -14,9 +14,9 @@ public final class ReplyEncoder {
 
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final byte[] OK = ascii("+OK\r\n");
-    private static final byte[] NULL2 = ascii("$-1\r\n");
-    private static final byte[] NO_LISTING2 = ascii("*-1\r\n");
-    private static final byte[] NULL3 = ascii("_\r\n");
+    private static final byte[] RESP2_NULL = ascii("$-1\r\n");
+    private static final byte[] RESP2_NULL_ARRAY = ascii("*-1\r\n");
+    private static final byte[] RESP3_NULL = ascii("_\r\n");
     private static final byte[] TRUE = ascii("#t\r\n");
     private static final byte[] FALSE = ascii("#f\r\n");
     private static final byte[] VERBATIM_KIND = ascii("txt:");
@@ -50,25 +50,25 @@ public final class ReplyEncoder {
         if (depthLeft == 0) {
             throw new IllegalArgumentException("a reply nests deeper than " + DEPTH_MAX);
         }
-        boolean three = protocol == RespVersion.RESP3;
+        boolean isResp3 = protocol == RespVersion.RESP3;
         switch (reply) {
             case Reply.Bulk bulk -> bulk('$', bulk.bytes(), sink);
             case Reply.Simple(var text) -> simple(text, sink);
             case Reply.Failure failure -> line('-', failure.text(), sink);
-            case Reply.Whole(var value) -> header(':', value, sink);
-            case Reply.Real real when three -> line(',', real.text(), sink);
+            case Reply.Int(var value) -> header(':', value, sink);
+            case Reply.Real real when isResp3 -> line(',', real.text(), sink);
             case Reply.Real real -> bulk('$', ascii(real.text()), sink);
-            case Reply.Truth(var value) when three -> put(value ? TRUE : FALSE, sink);
-            case Reply.Truth(var value) -> header(':', value ? 1 : 0, sink);
-            case Reply.Null() -> put(three ? NULL3 : NULL2, sink);
-            case Reply.NoListing() -> put(three ? NULL3 : NO_LISTING2, sink);
-            case Reply.Verbatim(var text) -> verbatim(text, three, sink);
-            case Reply.Listing(var elements) ->
+            case Reply.Bool(var value) when isResp3 -> put(value ? TRUE : FALSE, sink);
+            case Reply.Bool(var value) -> header(':', value ? 1 : 0, sink);
+            case Reply.Null() -> put(isResp3 ? RESP3_NULL : RESP2_NULL, sink);
+            case Reply.NullArray() -> put(isResp3 ? RESP3_NULL : RESP2_NULL_ARRAY, sink);
+            case Reply.Verbatim(var text) -> verbatim(text, isResp3, sink);
+            case Reply.Array(var elements) ->
                 elements('*', elements.size(), elements).write(protocol, sink, depthLeft);
-            case Reply.Unordered(var elements) ->
-                elements(three ? '~' : '*', elements.size(), elements).write(protocol, sink, depthLeft);
-            case Reply.Pairs(var elements) ->
-                elements(three ? '%' : '*', three ? elements.size() / 2 : elements.size(), elements)
+            case Reply.Set(var elements) ->
+                elements(isResp3 ? '~' : '*', elements.size(), elements).write(protocol, sink, depthLeft);
+            case Reply.Map(var elements) ->
+                elements(isResp3 ? '%' : '*', isResp3 ? elements.size() / 2 : elements.size(), elements)
                         .write(protocol, sink, depthLeft);
         }
     }
@@ -106,9 +106,9 @@ public final class ReplyEncoder {
         put(LINE_END, sink);
     }
 
-    private static void verbatim(String text, boolean three, ByteSink sink) {
+    private static void verbatim(String text, boolean isResp3, ByteSink sink) {
         byte[] bytes = ReplyText.encode(text);
-        if (!three) {
+        if (!isResp3) {
             bulk('$', bytes, sink);
             return;
         }

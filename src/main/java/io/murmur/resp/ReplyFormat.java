@@ -13,18 +13,18 @@ public final class ReplyFormat {
     /// The maximum nesting depth of a reply. Input that is nested more deeply is corrupt.
     private static final int DEPTH_MAX = 16;
 
-    private static final int WHOLE = 1;
+    private static final int INT = 1;
     private static final int REAL = 2;
     private static final int SIMPLE = 3;
     private static final int FAILURE = 4;
     private static final int TRUE = 5;
     private static final int FALSE = 6;
     private static final int NULL = 7;
-    private static final int NO_LISTING = 8;
+    private static final int NULL_ARRAY = 8;
     private static final int VERBATIM = 9;
-    private static final int LISTING = 10;
-    private static final int UNORDERED = 11;
-    private static final int PAIRS = 12;
+    private static final int ARRAY = 10;
+    private static final int SET = 11;
+    private static final int MAP = 12;
     private static final int BULK = 13;
 
     /// A one-byte encoding of `OK`. It is the reply to most writes, and every replica reads and stores it.
@@ -34,21 +34,21 @@ public final class ReplyFormat {
 
     public static void write(Reply reply, BytesWriter out) {
         switch (reply) {
-            case Reply.Whole(var value) -> out.u8(WHOLE).i64(value);
+            case Reply.Int(var value) -> out.u8(INT).i64(value);
             case Reply.Real(var value) -> out.u8(REAL).i64(Double.doubleToRawLongBits(value));
             case Reply.Simple _ when reply.equals(Replies.OK) -> out.u8(OK);
             case Reply.Simple(var text) -> text(SIMPLE, text, out);
-            case Reply.Failure(var code, var sentence) -> {
+            case Reply.Failure(var code, var message) -> {
                 text(FAILURE, code, out);
-                out.bytes(ReplyText.encode(sentence));
+                out.bytes(ReplyText.encode(message));
             }
-            case Reply.Truth(var value) -> out.u8(value ? TRUE : FALSE);
+            case Reply.Bool(var value) -> out.u8(value ? TRUE : FALSE);
             case Reply.Null _ -> out.u8(NULL);
-            case Reply.NoListing _ -> out.u8(NO_LISTING);
+            case Reply.NullArray _ -> out.u8(NULL_ARRAY);
             case Reply.Verbatim(var text) -> text(VERBATIM, text, out);
-            case Reply.Listing(var elements) -> elements(LISTING, elements, out);
-            case Reply.Unordered(var elements) -> elements(UNORDERED, elements, out);
-            case Reply.Pairs(var elements) -> elements(PAIRS, elements, out);
+            case Reply.Array(var elements) -> elements(ARRAY, elements, out);
+            case Reply.Set(var elements) -> elements(SET, elements, out);
+            case Reply.Map(var elements) -> elements(MAP, elements, out);
             case Reply.Bulk bulk -> out.u8(BULK).shared(bulk.bytes());
         }
     }
@@ -69,19 +69,19 @@ public final class ReplyFormat {
     private static Reply read(BytesReader in, int depth) {
         int kind = in.u8();
         return switch (kind) {
-            case WHOLE -> new Reply.Whole(in.i64());
+            case INT -> new Reply.Int(in.i64());
             case REAL -> new Reply.Real(Double.longBitsToDouble(in.i64()));
             case OK -> Replies.OK;
             case SIMPLE -> new Reply.Simple(text(in));
             case FAILURE -> new Reply.Failure(text(in), text(in));
-            case TRUE -> new Reply.Truth(true);
-            case FALSE -> new Reply.Truth(false);
+            case TRUE -> new Reply.Bool(true);
+            case FALSE -> new Reply.Bool(false);
             case NULL -> Replies.NULL;
-            case NO_LISTING -> Replies.NO_LISTING;
+            case NULL_ARRAY -> Replies.NULL_ARRAY;
             case VERBATIM -> new Reply.Verbatim(text(in));
-            case LISTING -> new Reply.Listing(elements(in, depth));
-            case UNORDERED -> new Reply.Unordered(elements(in, depth));
-            case PAIRS -> pairs(elements(in, depth));
+            case ARRAY -> new Reply.Array(elements(in, depth));
+            case SET -> new Reply.Set(elements(in, depth));
+            case MAP -> map(elements(in, depth));
             case BULK -> Reply.bulk(in.bytes());
             default -> throw new MalformedBytes("unknown reply type " + kind);
         };
@@ -91,11 +91,11 @@ public final class ReplyFormat {
         return ReplyText.decode(in.bytes());
     }
 
-    private static Reply pairs(List<Reply> elements) {
+    private static Reply map(List<Reply> elements) {
         if (elements.size() % 2 != 0) {
             throw new MalformedBytes("a map reply has a name without a value");
         }
-        return new Reply.Pairs(elements);
+        return new Reply.Map(elements);
     }
 
     private static List<Reply> elements(BytesReader in, int depth) {

@@ -11,7 +11,7 @@ public final class Request {
 
     private static final int LONG_DIGITS_MAX = 20;
     /// The approximate memory that the JVM needs for an argument in addition to its bytes.
-    private static final int ARGUMENT_WEIGHT = 24;
+    private static final int ARGUMENT_OVERHEAD_BYTES = 24;
 
     private final byte[][] arguments;
     private final long bytes;
@@ -58,7 +58,7 @@ public final class Request {
     }
 
     static long weightOf(long bytes, int arguments) {
-        return bytes + (long) ARGUMENT_WEIGHT * arguments;
+        return bytes + (long) ARGUMENT_OVERHEAD_BYTES * arguments;
     }
 
     /// Returns an argument without copying it. Index 0 is the command name.
@@ -90,8 +90,8 @@ public final class Request {
 
     /// Parses an argument like [#number(int)], but with a custom error message.
     ///
-    /// @param otherwise the error message if the argument is not an integer
-    public long number(int index, String otherwise) {
+    /// @param errorMessage the error message if the argument is not an integer
+    public long number(int index, String errorMessage) {
         if (arguments[index].length <= LONG_DIGITS_MAX) {
             String digits = text(index);
             try {
@@ -103,7 +103,7 @@ public final class Request {
                 // The error is thrown below.
             }
         }
-        throw new CommandError(otherwise);
+        throw new CommandError(errorMessage);
     }
 
     /// Parses an argument as a decimal integer from `min` to `max`.

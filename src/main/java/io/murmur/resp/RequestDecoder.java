@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// bytes of a large argument, it pauses until the caller accepts or refuses the argument.
 ///
 /// A request that exceeds the [RequestLimits] is skipped to its end and reported as [Decoded.Skipped]. After the
-/// decoder has returned [Decoded.Garbage], it cannot decode further requests.
+/// decoder has returned [Decoded.ProtocolError], it cannot decode further requests.
 ///
 /// The limits bound the decoder's memory. The buffer for an argument grows as its bytes arrive, and is at most twice
 /// as large as the part that has arrived. Only a large argument gets its whole buffer at once, after the caller has
@@ -27,7 +27,7 @@ public final class RequestDecoder {
     private static final int HEADER_BYTES_MAX = 16;
     /// The initial capacity of the array of arguments. The array grows only as arguments arrive, because a client can
     /// declare a huge count at no cost to itself.
-    private static final int ARGUMENTS_AT_FIRST = 64;
+    private static final int INITIAL_ARGUMENTS = 64;
 
     /// The length above which an argument is large. For each large argument, [#next] returns [Decoded.Announced] and
     /// waits for a call of [#accept] or [#refuse].
@@ -36,7 +36,7 @@ public final class RequestDecoder {
     private static final byte[] NO_BYTES = new byte[0];
 
     private enum State {
-        BETWEEN,
+        BETWEEN_REQUESTS,
         LINE,
         COUNT,
         LENGTH,
@@ -47,14 +47,14 @@ public final class RequestDecoder {
     }
 
     private final RequestLimits limits;
-    private final BooleanSupplier isStranger;
-    private State state = State.BETWEEN;
+    private final BooleanSupplier isUnauthenticated;
+    private State state = State.BETWEEN_REQUESTS;
     private byte[] line = new byte[64];
     private int lineLength;
     private boolean lineIsTooLong;
     private byte[][] arguments = new byte[0][];
     private int argumentCount;
-    private int read;
+    private int completeArguments;
     private byte[] argument = NO_BYTES;
     private long argumentLength;
     private long argumentRead;
@@ -67,10 +67,10 @@ public final class RequestDecoder {
         this(limits, () -> false);
     }
 
-    /// @param isStranger tells whether the client has yet to log in, in which case stricter limits apply
-    public RequestDecoder(RequestLimits limits, BooleanSupplier isStranger) {
+    /// @param isUnauthenticated tells whether the client has yet to log in, in which case stricter limits apply
+    public RequestDecoder(RequestLimits limits, BooleanSupplier isUnauthenticated) {
         this.limits = limits;
-        this.isStranger = isStranger;
+        this.isUnauthenticated = isUnauthenticated;
     }
 
     /// Reads from `chunk` until a request is complete or the chunk is consumed. The caller repeats the call until it
@@ -86,7 +86,7 @@ public final class RequestDecoder {
 
     /// Returns the number of bytes that the decoder holds for an incomplete request.
     public long heldBytes() {
-        return lineLength + (skipping ? 0 : Request.weightOf(requestBytes, read) + argument.length - argumentRead);
+        return lineLength + (skipping ? 0 : Request.weightOf(requestBytes, completeArguments) + argument.length - argumentRead);
     }
 
     /// Performs one step of the state machine. Returns null if the step has no result for the caller.
@@ -95,7 +95,7 @@ public final class RequestDecoder {
             return Decoded.Incomplete.INSTANCE;
         }
         return switch (state) {
-            case BETWEEN -> begin(chunk);
+            case BETWEEN_REQUESTS -> begin(chunk);
             case LINE ->
                 readLine(chunk, limits.inlineBytesMax()) ? inline() : lineNotComplete("too big inline request");
             case COUNT -> readLine(chunk, HEADER_BYTES_MAX) ? count() : lineNotComplete("invalid multibulk length");
@@ -104,7 +104,7 @@ public final class RequestDecoder {
             case BYTES -> bytes(chunk);
             case BYTES_END ->
                 readLine(chunk, 1) ? argumentEnded() : lineNotComplete("expected the end of a bulk string");
-            case BROKEN -> new Decoded.Garbage(refusal.sentence());
+            case BROKEN -> new Decoded.ProtocolError(refusal.message());
         };
     }
 
@@ -143,17 +143,17 @@ public final class RequestDecoder {
     }
 
     private Decoded lineNotComplete(String whenTooLong) {
-        return lineIsTooLong ? broken(whenTooLong) : Decoded.Incomplete.INSTANCE;
+        return lineIsTooLong ? protocolError(whenTooLong) : Decoded.Incomplete.INSTANCE;
     }
 
     private @Nullable Decoded inline() {
         byte[][] words = InlineRequest.split(line, lineLength);
         if (words == null) {
-            return broken("unbalanced quotes in request");
+            return protocolError("unbalanced quotes in request");
         } else if (isHttpWithOtherMethod(words)) {
-            return broken("this port does not serve HTTP");
+            return protocolError("this port does not serve HTTP");
         }
-        state = State.BETWEEN;
+        state = State.BETWEEN_REQUESTS;
         int length = lineLength;
         lineLength = 0;
         return words.length == 0 ? null : new Decoded.Complete(new Request(words, length));
@@ -176,38 +176,38 @@ public final class RequestDecoder {
     private @Nullable Decoded count() {
         long count = numberFrom(0);
         if (count < -1 || count > RequestLimits.ARGUMENTS_SKIPPED_MAX) {
-            return broken("invalid multibulk length");
+            return protocolError("invalid multibulk length");
         }
-        if (count > RequestLimits.STRANGER_ARGUMENTS_MAX && isStranger.getAsBoolean()) {
-            return broken("unauthenticated multibulk length");
+        if (count > RequestLimits.UNAUTHENTICATED_ARGUMENTS_MAX && isUnauthenticated.getAsBoolean()) {
+            return protocolError("unauthenticated multibulk length");
         }
         lineLength = 0;
         if (count <= 0) {
-            state = State.BETWEEN;
+            state = State.BETWEEN_REQUESTS;
             return null;
         }
         argumentCount = (int) count;
-        read = 0;
+        completeArguments = 0;
         if (count > limits.argumentsMax()) {
             skip(error("a request of " + count + " arguments is too large, at most " + limits.argumentsMax()
                     + " are allowed: send it in parts"));
         }
-        arguments = skipping ? new byte[0][] : new byte[Math.min(argumentCount, ARGUMENTS_AT_FIRST)][];
+        arguments = skipping ? new byte[0][] : new byte[Math.min(argumentCount, INITIAL_ARGUMENTS)][];
         state = State.LENGTH;
         return null;
     }
 
     private @Nullable Decoded length() {
         if (lineLength == 0 || line[0] != '$') {
-            return broken("expected '$', got '" + (lineLength == 0 ? ' ' : printable(line[0])) + "'");
+            return protocolError("expected '$', got '" + (lineLength == 0 ? ' ' : printable(line[0])) + "'");
         }
         argumentLength = numberFrom(1);
         lineLength = 0;
         if (argumentLength < 0 || argumentLength > RequestLimits.ARGUMENT_BYTES_SKIPPED_MAX) {
-            return broken("invalid bulk length");
+            return protocolError("invalid bulk length");
         }
-        if (argumentLength > RequestLimits.STRANGER_ARGUMENT_BYTES_MAX && isStranger.getAsBoolean()) {
-            return broken("unauthenticated bulk length");
+        if (argumentLength > RequestLimits.UNAUTHENTICATED_ARGUMENT_BYTES_MAX && isUnauthenticated.getAsBoolean()) {
+            return protocolError("unauthenticated bulk length");
         }
         if (argumentLength > limits.argumentBytesMax()) {
             skip(tooLarge(argumentLength, limits.argumentBytesMax()));
@@ -230,9 +230,9 @@ public final class RequestDecoder {
     }
 
     /// Rejects the request that has the announced argument. The decoder skips the rest of the request, and then
-    /// returns [Decoded.Skipped] with the error `why`.
-    public void refuse(Reply.Failure why) {
-        skip(why);
+    /// returns [Decoded.Skipped] with the error `failure`.
+    public void refuse(Reply.Failure failure) {
+        skip(failure);
         argument = NO_BYTES;
         state = state == State.ANNOUNCED ? State.BYTES : state;
     }
@@ -242,7 +242,7 @@ public final class RequestDecoder {
         if (skipping) {
             chunk.position(chunk.position() + more);
         } else {
-            makeRoom((int) argumentRead + more);
+            ensureCapacity((int) argumentRead + more);
             chunk.get(argument, (int) argumentRead, more);
             requestBytes += more;
         }
@@ -254,7 +254,7 @@ public final class RequestDecoder {
         return null;
     }
 
-    private void makeRoom(int needed) {
+    private void ensureCapacity(int needed) {
         if (needed > argument.length) {
             argument = Arrays.copyOf(argument, (int) Math.min(argumentLength, Math.max(needed, 2L * argument.length)));
         }
@@ -262,34 +262,34 @@ public final class RequestDecoder {
 
     private @Nullable Decoded argumentEnded() {
         if (lineLength != 0) {
-            return broken("expected the end of a bulk string");
+            return protocolError("expected the end of a bulk string");
         }
         if (!skipping) {
-            if (read == arguments.length) {
+            if (completeArguments == arguments.length) {
                 arguments = Arrays.copyOf(arguments, Math.min(argumentCount, arguments.length * 2));
             }
-            arguments[read] = argument;
+            arguments[completeArguments] = argument;
         }
         argument = NO_BYTES;
         argumentRead = 0;
-        read++;
+        completeArguments++;
         state = State.LENGTH;
-        return read == argumentCount ? requestEnded() : null;
+        return completeArguments == argumentCount ? requestEnded() : null;
     }
 
     private Decoded requestEnded() {
-        state = State.BETWEEN;
+        state = State.BETWEEN_REQUESTS;
         Decoded decoded =
                 skipping ? new Decoded.Skipped(refusal) : new Decoded.Complete(new Request(arguments, requestBytes));
-        forget();
+        clearRequest();
         return decoded;
     }
 
     /// Switches to skipping: the rest of the current request is read, but not stored.
-    private void skip(Reply.Failure why) {
+    private void skip(Reply.Failure failure) {
         if (!skipping) {
             skipping = true;
-            refusal = why;
+            refusal = failure;
             arguments = new byte[0][];
         }
     }
@@ -299,30 +299,30 @@ public final class RequestDecoder {
         return error("an argument of " + bytes + " bytes is too large, at most " + bytesMax + " are allowed");
     }
 
-    private static Reply.Failure error(String sentence) {
-        return new Reply.Failure("ERR", sentence);
+    private static Reply.Failure error(String message) {
+        return new Reply.Failure("ERR", message);
     }
 
     /// Releases the memory of an incomplete request. Called when no more bytes will arrive.
     public void end() {
-        var _ = broken("the connection is closed");
+        var _ = protocolError("the connection is closed");
     }
 
-    private Decoded broken(String reason) {
+    private Decoded protocolError(String reason) {
         state = State.BROKEN;
         refusal = error(reason);
         line = NO_BYTES;
         lineLength = 0;
-        forget();
-        return new Decoded.Garbage(reason);
+        clearRequest();
+        return new Decoded.ProtocolError(reason);
     }
 
-    private void forget() {
+    private void clearRequest() {
         arguments = new byte[0][];
         argument = NO_BYTES;
         argumentRead = 0;
         requestBytes = 0;
-        read = 0;
+        completeArguments = 0;
     }
 
     /// Parses the line from `start` on as a decimal number. Returns [Long#MIN_VALUE] if it is not a number.

@@ -24,9 +24,9 @@ public record RequestLimits(long requestBytesMax, int argumentBytesMax, int argu
 
     /// The limits on the number and length of arguments for a client that has not logged in. They are enough for a
     /// login, and Redis has the same limits.
-    static final int STRANGER_ARGUMENTS_MAX = 10;
+    static final int UNAUTHENTICATED_ARGUMENTS_MAX = 10;
 
-    static final int STRANGER_ARGUMENT_BYTES_MAX = 16 * 1024;
+    static final int UNAUTHENTICATED_ARGUMENT_BYTES_MAX = 16 * 1024;
 
     public RequestLimits {
         require(argumentBytesMax, 64, ARGUMENT_BYTES_SKIPPED_MAX, "argumentBytesMax");

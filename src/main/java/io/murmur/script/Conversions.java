@@ -37,16 +37,16 @@ final class Conversions {
                 budget.allocate(bulk.bytes().length);
                 yield Values.text(bulk.bytes());
             }
-            case Reply.Whole(var number) -> (double) number;
+            case Reply.Int(var number) -> (double) number;
             case Reply.Simple(var text) -> wrap("ok", encode(text));
             case Reply.Failure failure -> wrap("err", encode(failure.text()));
-            case Reply.Null _, Reply.NoListing _ -> isResp3 ? NIL : false;
+            case Reply.Null _, Reply.NullArray _ -> isResp3 ? NIL : false;
             case Reply.Real real -> isResp3 ? wrap("double", real.value()) : encode(real.text());
-            case Reply.Truth(var truth) -> isResp3 ? Boolean.valueOf(truth) : Double.valueOf(truth ? 1 : 0);
+            case Reply.Bool(var truth) -> isResp3 ? Boolean.valueOf(truth) : Double.valueOf(truth ? 1 : 0);
             case Reply.Verbatim(var text) -> isResp3 ? verbatim(text) : encode(text);
-            case Reply.Listing(var elements) -> list(elements, isResp3);
-            case Reply.Unordered(var elements) -> isResp3 ? wrap("set", keyed(elements, false)) : list(elements, false);
-            case Reply.Pairs(var elements) -> isResp3 ? wrap("map", keyed(elements, true)) : list(elements, false);
+            case Reply.Array(var elements) -> list(elements, isResp3);
+            case Reply.Set(var elements) -> isResp3 ? wrap("set", keyed(elements, false)) : list(elements, false);
+            case Reply.Map(var elements) -> isResp3 ? wrap("map", keyed(elements, true)) : list(elements, false);
         };
     }
 
@@ -92,7 +92,7 @@ final class Conversions {
         return switch (value) {
             case String text -> Reply.bulk(Values.bytes(text));
             case Double number -> Reply.number(Numbers.toLong(number));
-            case Boolean truth when isResp3 -> new Reply.Truth(truth);
+            case Boolean truth when isResp3 -> new Reply.Bool(truth);
             case Boolean truth when truth -> Reply.number(1);
             case Table table -> {
                 Reply scalar = scalarIn(table);
@@ -134,18 +134,18 @@ final class Conversions {
                 elements.add(toReply(map.keyAt(at), isResp3, depth));
                 elements.add(toReply(map.valueAt(at), isResp3, depth));
             }
-            return new Reply.Pairs(elements);
+            return new Reply.Map(elements);
         }
         if (table.get("set") instanceof Table set) {
             for (int at = set.seek(0); at >= 0; at = set.seek(at + 1)) {
                 elements.add(toReply(set.keyAt(at), isResp3, depth));
             }
-            return new Reply.Unordered(elements);
+            return new Reply.Set(elements);
         }
         for (int i = 1; !Values.isNil(table.get(i)); i++) {
             elements.add(toReply(table.get(i), isResp3, depth));
         }
-        return new Reply.Listing(elements);
+        return new Reply.Array(elements);
     }
 
     /// Converts a message to an error reply. The first word of `message` becomes the error code.

@@ -21,7 +21,7 @@ final class RedisLibrary {
     private static final int ARGUMENT_STEPS = 20;
     private static final int DIGEST_STEPS = 40;
     private static final String NO_COMMAND = "Please specify at least one argument for this redis lib call";
-    private static final String NOT_A_WORD = "Lua redis lib command arguments must be strings or integers";
+    private static final String INVALID_ARGUMENT = "Lua redis lib command arguments must be strings or integers";
 
     private final Supplier<ScriptClient> client;
     private final Conversions conversions;
@@ -55,7 +55,7 @@ final class RedisLibrary {
     private Object call(Arguments in, boolean raises) {
         Request request = requestOf(in);
         Reply reply = request == null
-                ? Reply.error(in.size() == 0 ? NO_COMMAND : NOT_A_WORD)
+                ? Reply.error(in.size() == 0 ? NO_COMMAND : INVALID_ARGUMENT)
                 : client.get().send(request);
         Object value = conversions.toValue(reply, client.get().isResp3());
         if (raises && reply instanceof Reply.Failure) {
@@ -75,7 +75,7 @@ final class RedisLibrary {
                 return null;
             }
             bytes += word.length();
-            in.budget().requireRoom(bytes);
+            in.budget().checkFits(bytes);
             in.budget().work(ARGUMENT_STEPS + word.length() / 8);
             words[i] = Values.bytes(word);
         }
@@ -94,7 +94,7 @@ final class RedisLibrary {
     private boolean isAllowed(Arguments in) {
         Request request = requestOf(in);
         if (request == null) {
-            throw error(in.size() == 0 ? NO_COMMAND : NOT_A_WORD);
+            throw error(in.size() == 0 ? NO_COMMAND : INVALID_ARGUMENT);
         }
         CommandFacts facts = client.get().find(request);
         if (facts == null) {
@@ -161,13 +161,13 @@ final class RedisLibrary {
         return number != null && number.intValue() >= min && number.intValue() <= max;
     }
 
-    private void require(boolean condition, String otherwise) {
+    private void require(boolean condition, String errorMessage) {
         if (!condition) {
-            throw error(otherwise);
+            throw error(errorMessage);
         }
     }
 
-    private ScriptError error(String sentence) {
-        return ScriptError.of(conversions.wrap("err", "ERR " + sentence));
+    private ScriptError error(String message) {
+        return ScriptError.of(conversions.wrap("err", "ERR " + message));
     }
 }

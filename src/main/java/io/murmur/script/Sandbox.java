@@ -32,7 +32,7 @@ final class Sandbox {
     private final Conversions conversions;
     /// The workspace whose scripts are being charged to the budget. The reference is weak, because a workspace
     /// holds all its changes in memory.
-    private WeakReference<Workspace> counted = new WeakReference<>(null);
+    private WeakReference<Workspace> chargedWorkspace = new WeakReference<>(null);
     private @Nullable ScriptClient running;
 
     Sandbox(CommandTable table, WorkLimits limits) {
@@ -44,7 +44,7 @@ final class Sandbox {
     }
 
     private void checkTime() {
-        Workspace keys = counted.get();
+        Workspace keys = chargedWorkspace.get();
         if (keys != null) {
             keys.checkTime();
         }
@@ -52,8 +52,8 @@ final class Sandbox {
 
     /// Prepares and returns the budget for the next script. Scripts of the same transaction share one budget.
     Budget budgetFor(Workspace keys) {
-        if (!counted.refersTo(keys)) {
-            counted = new WeakReference<>(keys);
+        if (!chargedWorkspace.refersTo(keys)) {
+            chargedWorkspace = new WeakReference<>(keys);
             lua.budget().startBatch();
         }
         lua.budget().startScript();

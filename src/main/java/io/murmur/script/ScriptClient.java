@@ -70,7 +70,7 @@ final class ScriptClient {
         budget.scan((long) client.userRules().length() * request.size());
         try {
             Refusal refusal = user.refusal(facts, request);
-            return refusal == null ? null : Reply.error("ACL failure in script: " + refusal.sentence());
+            return refusal == null ? null : Reply.error("ACL failure in script: " + refusal.message());
         } catch (CommandError error) {
             return error.reply();
         }
@@ -107,7 +107,7 @@ final class ScriptClient {
         budget.work(keys.steps() - stepsBefore);
         Client next = client.after(request, reply);
         if (next.database() != client.database()
-                && next.database() >= keys.surroundings().databases()) {
+                && next.database() >= keys.environment().databases()) {
             return Replies.DATABASES_OFF;
         }
         client = next;

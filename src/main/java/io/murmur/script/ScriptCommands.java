@@ -50,7 +50,7 @@ public final class ScriptCommands implements Engine.Extension {
         commands.put("SCRIPT", this::manage);
         commands.put(
                 ListingCommands.LOADED_SCRIPTS,
-                call -> new Reply.Listing(new StoredScripts(call.keys())
+                call -> new Reply.Array(new StoredScripts(call.keys())
                         .loaded().stream().map(Reply::bulk).toList()));
     }
 
@@ -60,7 +60,7 @@ public final class ScriptCommands implements Engine.Extension {
         Script script = prepare(Script.digestOf(source), source, call);
         StoredScripts stored = new StoredScripts(call.keys());
         if (stored.use(script.digest()) == null) {
-            stored.keepForAWhile(script.digest(), source);
+            stored.keepTemporarily(script.digest(), source);
         }
         return sandbox.run(script, keyCount, isReadOnly, call, engine);
     }
@@ -72,9 +72,9 @@ public final class ScriptCommands implements Engine.Extension {
         }
         int keyCount = keyCount(call.request());
         byte[] source = new StoredScripts(call.keys()).use(digest);
-        if (source == null && call.keys().surroundings().commitsAcrossGroups()) {
+        if (source == null && call.keys().environment().commitsAcrossGroups()) {
             // EVAL may have stored the script in another group.
-            call.keys().refuseTransaction(new Aborted(NO_SCRIPT.code(), NO_SCRIPT.sentence()));
+            call.keys().refuseTransaction(new Aborted(NO_SCRIPT.code(), NO_SCRIPT.message()));
         }
         return source == null
                 ? NO_SCRIPT
@@ -135,12 +135,12 @@ public final class ScriptCommands implements Engine.Extension {
 
     private static Reply exist(Invocation call) {
         StoredScripts stored = new StoredScripts(call.keys());
-        List<Reply> answers = new ArrayList<>();
+        List<Reply> replies = new ArrayList<>();
         for (int i = 2; i < call.request().size(); i++) {
             String digest = digestAt(call.request(), i);
-            answers.add(Reply.number(digest != null && stored.use(digest) != null ? 1 : 0));
+            replies.add(Reply.number(digest != null && stored.use(digest) != null ? 1 : 0));
         }
-        return new Reply.Listing(answers);
+        return new Reply.Array(replies);
     }
 
     private static Reply flush(Invocation call) {

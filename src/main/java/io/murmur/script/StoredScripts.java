@@ -40,7 +40,7 @@ final class StoredScripts {
             return null;
         }
         if (item.expiresAt() < keys.untrackedMillis() + LIFETIME_MILLIS / 2) {
-            keys.setEnd(key, keys.untrackedMillis() + LIFETIME_MILLIS);
+            keys.setExpiry(key, keys.untrackedMillis() + LIFETIME_MILLIS);
         }
         return item.content().value().bytes();
     }
@@ -65,7 +65,7 @@ final class StoredScripts {
     }
 
     /// Stores a script of `EVAL` that is not stored yet. It is kept until it expires or newer scripts evict it.
-    void keepForAWhile(String digest, byte[] source) {
+    void keepTemporarily(String digest, byte[] source) {
         List<String> sent = read(listOf(digest));
         sent.remove(digest);
         sent.add(digest);

@@ -33,36 +33,36 @@ final class Arrivals {
     private record Source(NodeId from, GroupId group) {}
 
     private final ArrayDeque<Addressed> arrived = new ArrayDeque<>();
-    private final LinkedHashMap<Source, ArrayDeque<Addressed>> setAside = new LinkedHashMap<>();
+    private final LinkedHashMap<Source, ArrayDeque<Addressed>> deferred = new LinkedHashMap<>();
 
-    void add(Addressed one) {
-        arrived.add(one);
+    void add(Addressed next) {
+        arrived.add(next);
     }
 
     boolean isEmpty() {
-        return arrived.isEmpty() && setAside.isEmpty();
+        return arrived.isEmpty() && deferred.isEmpty();
     }
 
     /// Removes and returns the next message, or returns null if no message can be handled now.
     ///
-    /// @param takesCommands false if the batch has no time left for commands, which are then deferred
+    /// @param acceptsCommands false if the batch has no time left for commands, which are then deferred
     @Nullable
-    Addressed poll(boolean takesCommands) {
-        for (Addressed one = arrived.poll(); one != null; one = arrived.poll()) {
-            if (!one.isCommand() || (takesCommands && setAside.isEmpty())) {
-                return one;
+    Addressed poll(boolean acceptsCommands) {
+        for (Addressed next = arrived.poll(); next != null; next = arrived.poll()) {
+            if (!next.isCommand() || (acceptsCommands && deferred.isEmpty())) {
+                return next;
             }
-            setAside.computeIfAbsent(new Source(one.from(), one.group()), _ -> new ArrayDeque<>())
-                    .add(one);
+            deferred.computeIfAbsent(new Source(next.from(), next.group()), _ -> new ArrayDeque<>())
+                    .add(next);
         }
-        if (!takesCommands || setAside.isEmpty()) {
+        if (!acceptsCommands || deferred.isEmpty()) {
             return null;
         }
-        Map.Entry<Source, ArrayDeque<Addressed>> first = setAside.pollFirstEntry();
-        Addressed one = first.getValue().remove();
+        Map.Entry<Source, ArrayDeque<Addressed>> first = deferred.pollFirstEntry();
+        Addressed next = first.getValue().remove();
         if (!first.getValue().isEmpty()) {
-            setAside.put(first.getKey(), first.getValue());
+            deferred.put(first.getKey(), first.getValue());
         }
-        return one;
+        return next;
     }
 }

@@ -5,7 +5,7 @@ import io.murmur.consensus.group.GroupMessage.AskHeld;
 import io.murmur.consensus.group.GroupMessage.Condition;
 import io.murmur.consensus.group.GroupMessage.Digests;
 import io.murmur.consensus.group.GroupMessage.Held;
-import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.consensus.group.GroupMessage.ReplicaStatus;
 import io.murmur.consensus.group.RowSummaries;
 import io.murmur.machine.NodeId;
 import java.io.UncheckedIOException;
@@ -32,23 +32,23 @@ final class AuditedReplica {
         this.isDamaged = isDamaged;
     }
 
-    void answer(NodeId from, AskDigests ask) {
-        Standing before = standing();
+    void serve(NodeId from, AskDigests request) {
+        ReplicaStatus before = standing();
         if (before.condition() != Condition.WHOLE) {
-            host.send(from, new Digests(ask.question(), before, List.of(), null));
+            host.send(from, new Digests(request.requestId(), before, List.of(), null));
             return;
         }
-        DetachedPage page = rows.detach(ask.after(), PAGE_ROWS);
+        DetachedPage page = rows.detach(request.after(), PAGE_ROWS);
         AtomicReference<@Nullable Digests> read = new AtomicReference<>();
         files.read(
                 () -> {
                     try {
                         DetachedPage.Content content = page.read();
                         if (content != null) {
-                            read.set(RowSummaries.digests(ask.question(), before, content.rows(), content.upTo()));
+                            read.set(RowSummaries.digests(request.requestId(), before, content.rows(), content.upTo()));
                         }
                     } catch (UncheckedIOException damaged) {
-                        read.set(new Digests(ask.question(), unreadable(before), List.of(), null));
+                        read.set(new Digests(request.requestId(), unreadable(before), List.of(), null));
                         throw damaged;
                     }
                 },
@@ -60,16 +60,16 @@ final class AuditedReplica {
                 });
     }
 
-    void answer(NodeId from, AskHeld ask) {
-        files.read(() -> ask.keys().forEach(rows::load), () -> {
-            Standing standing = standing();
+    void serve(NodeId from, AskHeld request) {
+        files.read(() -> request.keys().forEach(rows::load), () -> {
+            ReplicaStatus standing = standing();
             Held held;
             try {
                 held = standing.condition() == Condition.WHOLE
-                        ? RowSummaries.held(ask, standing, rows, host.group().contents(rows))
-                        : new Held(ask.question(), standing, List.of());
+                        ? RowSummaries.held(request, standing, rows, host.group().contents(rows))
+                        : new Held(request.requestId(), standing, List.of());
             } catch (UncheckedIOException damaged) {
-                held = new Held(ask.question(), unreadable(standing), List.of());
+                held = new Held(request.requestId(), unreadable(standing), List.of());
             }
             host.send(from, held);
         });
@@ -77,13 +77,13 @@ final class AuditedReplica {
 
     /// Returns the status that this replica reports. A node that knows of corrupt rows reports all its replicas as
     /// unreadable. It may soon discard them, so [DamageRepair] on other nodes must not rely on them.
-    private Standing standing() {
+    private ReplicaStatus standing() {
         return isDamaged.getAsBoolean()
                 ? unreadable(host.group().standing())
                 : host.group().standing();
     }
 
-    private static Standing unreadable(Standing standing) {
-        return new Standing(standing.applied(), Condition.UNREADABLE, standing.leader());
+    private static ReplicaStatus unreadable(ReplicaStatus standing) {
+        return new ReplicaStatus(standing.applied(), Condition.UNREADABLE, standing.leader());
     }
 }

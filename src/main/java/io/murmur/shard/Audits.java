@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// compare replicas, and `murmur explain` uses them to show one key. Used only on the shard's thread.
 public final class Audits implements Ticking {
 
-    private static final int ORDERS_MAX = 4;
+    private static final int AUDITS_MAX = 4;
     /// The number of groups that one audit examines at the same time.
-    private static final int AT_ONCE = 4;
+    private static final int CONCURRENT_GROUPS_MAX = 4;
     /// The time after which an audit reports, even if it is unfinished. Idle HTTP connections are closed after 30 s.
     private static final int MILLIS_MAX = 25_000;
 
@@ -44,11 +44,11 @@ public final class Audits implements Ticking {
     private final Batch batch;
     private final Predicate<GroupId> hasLog;
     private final DialogueTable dialogues;
-    private final List<Order<?>> orders = new ArrayList<>();
+    private final List<Audit<?>> audits = new ArrayList<>();
     /// The running comparisons that a later call can resume, by their ticket.
-    private final Map<Ticket, Order<ComparedReplicas>> tickets = new LinkedHashMap<>();
+    private final Map<Ticket, Audit<ComparedReplicas>> tickets = new LinkedHashMap<>();
 
-    private record Ticket(long number, List<GroupId> groups, boolean reads) {}
+    private record Ticket(long number, List<GroupId> groups, boolean comparesRows) {}
 
     /// Creates the audits of one process.
     ///
@@ -65,7 +65,7 @@ public final class Audits implements Ticking {
     ///
     /// @param <R> the type of the report for one group
     @FunctionalInterface
-    private interface Inquiries<R> {
+    private interface InquiryFactory<R> {
         /// Returns a new inquiry for `group`.
         ///
         /// @param earlier the reports of the inquiries that have already finished
@@ -73,18 +73,18 @@ public final class Audits implements Ticking {
     }
 
     /// One audit. It runs an inquiry for each of its groups, a few groups at a time.
-    private final class Order<R> {
+    private final class Audit<R> {
 
         private final ArrayDeque<GroupId> waiting;
-        private final Inquiries<R> inquiries;
+        private final InquiryFactory<R> inquiries;
         private final SortedMap<GroupId, Inquiry<R>> running = new TreeMap<>();
         private final List<R> reports = new ArrayList<>();
-        private long untilNanos;
+        private long deadlineNanos;
         /// The future for the next report. It is null from one report until the next report is requested.
         private @Nullable CompletableFuture<List<R>> done;
         private boolean hasTicket;
 
-        private Order(Collection<GroupId> groups, Inquiries<R> inquiries) {
+        private Audit(Collection<GroupId> groups, InquiryFactory<R> inquiries) {
             this.waiting = new ArrayDeque<>(groups);
             this.inquiries = inquiries;
         }
@@ -92,7 +92,7 @@ public final class Audits implements Ticking {
         private void reportTo(CompletableFuture<List<R>> next, int millis) {
             report();
             done = next;
-            untilNanos = peers.now().nanosAfterMillis(millis);
+            deadlineNanos = peers.now().nanosAfterMillis(millis);
         }
 
         private Outputs<Void> to(GroupId group) {
@@ -113,16 +113,16 @@ public final class Audits implements Ticking {
         /// Starts inquiries for the waiting groups, and reports when all have finished or the deadline has passed.
         ///
         /// @return whether the audit is over and can be removed
-        private boolean goOn() {
+        private boolean advance() {
             collect();
-            while (running.size() < AT_ONCE && !waiting.isEmpty()) {
+            while (running.size() < CONCURRENT_GROUPS_MAX && !waiting.isEmpty()) {
                 GroupId group = waiting.remove();
                 Inquiry<R> next = inquiries.at(group, reports);
                 running.put(group, next);
                 next.begin(peers.now(), to(group));
                 collect();
             }
-            boolean isLate = peers.now().hasReached(untilNanos);
+            boolean isLate = peers.now().hasReached(deadlineNanos);
             if (done == null) {
                 return isLate;
             }
@@ -130,7 +130,7 @@ public final class Audits implements Ticking {
                 return false;
             }
             report();
-            untilNanos = peers.now().nanosAfterMillis(UNCLAIMED_MILLIS);
+            deadlineNanos = peers.now().nanosAfterMillis(UNCLAIMED_MILLIS);
             return running.isEmpty() || !hasTicket;
         }
 
@@ -154,13 +154,13 @@ public final class Audits implements Ticking {
 
     /// Compares the replicas of each of the given groups.
     ///
-    /// @param reads true to compare the rows, false to compare only the positions in the log
+    /// @param comparesRows true to compare the rows, false to compare only the positions in the log
     /// @param ticket 0, or a random number that makes the comparison resumable. A comparison with a ticket keeps
     ///     running after its time limit. Another call with the same arguments then reports everything found since the
     ///     first call
     public void compare(
-            List<GroupId> groups, boolean reads, long ticket, CompletableFuture<List<ComparedReplicas>> done) {
-        compare(groups, reads, ticket, MILLIS_MAX, done);
+            List<GroupId> groups, boolean comparesRows, long ticket, CompletableFuture<List<ComparedReplicas>> done) {
+        compare(groups, comparesRows, ticket, MILLIS_MAX, done);
     }
 
     /// Compares the replicas of each of the given groups, with a custom time limit.
@@ -168,30 +168,30 @@ public final class Audits implements Ticking {
     /// @param millis the time after which the comparison reports, even if it is unfinished
     void compare(
             List<GroupId> groups,
-            boolean reads,
+            boolean comparesRows,
             long ticket,
             int millis,
             CompletableFuture<List<ComparedReplicas>> done) {
-        tickets.values().retainAll(orders);
-        Ticket name = new Ticket(ticket, List.copyOf(groups), reads);
-        Order<ComparedReplicas> order = tickets.get(name);
-        if (order == null) {
-            order = new Order<>(groups, (group, earlier) -> comparison(group, reads, earlier));
+        tickets.values().retainAll(audits);
+        Ticket name = new Ticket(ticket, List.copyOf(groups), comparesRows);
+        Audit<ComparedReplicas> audit = tickets.get(name);
+        if (audit == null) {
+            audit = new Audit<>(groups, (group, earlier) -> comparison(group, comparesRows, earlier));
         }
         if (ticket != 0) {
-            order.hasTicket = true;
-            tickets.put(name, order);
+            audit.hasTicket = true;
+            tickets.put(name, audit);
         }
-        orders.remove(order);
-        begin(order, millis, done);
+        audits.remove(audit);
+        begin(audit, millis, done);
     }
 
-    private ReplicaComparison comparison(GroupId group, boolean reads, List<ComparedReplicas> earlier) {
+    private ReplicaComparison comparison(GroupId group, boolean comparesRows, List<ComparedReplicas> earlier) {
         List<NodeId> replicas = replicasOf(group);
-        Set<NodeId> away = awayOf(replicas);
+        Set<NodeId> skipped = unreachableAmong(replicas);
         // Skip the nodes that did not reply for an earlier group, so that the audit waits for each of them only once.
-        earlier.forEach(report -> away.addAll(report.silent()));
-        return new ReplicaComparison(group, hasLog.test(group), replicas, reads, away, dialogues.open());
+        earlier.forEach(report -> skipped.addAll(report.silent()));
+        return new ReplicaComparison(group, hasLog.test(group), replicas, comparesRows, skipped, dialogues.open());
     }
 
     /// Asks each replica of a group what it stores for `key`.
@@ -199,12 +199,12 @@ public final class Audits implements Ticking {
     /// @param isLocal whether to ask only this node's replica, which then replies even if the group has no leader
     public void explain(GroupId group, Key key, boolean isLocal, CompletableFuture<List<ShownKey>> done) {
         List<NodeId> replicas = replicasOf(group);
-        Set<NodeId> away = isLocal ? new TreeSet<>(replicas) : awayOf(replicas);
-        away.remove(peers.self());
+        Set<NodeId> skipped = isLocal ? new TreeSet<>(replicas) : unreachableAmong(replicas);
+        skipped.remove(peers.self());
         boolean needsLeader = hasLog.test(group) && !isLocal;
-        Inquiries<ShownKey> inquiry =
-                (_, _) -> new KeyInquiry(group, needsLeader, key, replicas, away, dialogues.open());
-        begin(new Order<>(List.of(group), inquiry), MILLIS_MAX, done);
+        InquiryFactory<ShownKey> inquiry =
+                (_, _) -> new KeyInquiry(group, needsLeader, key, replicas, skipped, dialogues.open());
+        begin(new Audit<>(List.of(group), inquiry), MILLIS_MAX, done);
     }
 
     /// Returns the nodes to ask about a group. The group may have been dropped while it was queued. In that case this
@@ -214,35 +214,35 @@ public final class Audits implements Ticking {
         return voters.isEmpty() ? List.copyOf(peers.nodes()) : voters;
     }
 
-    private Set<NodeId> awayOf(List<NodeId> replicas) {
-        Set<NodeId> away = new TreeSet<>(replicas);
-        away.removeIf(peers::isReachable);
-        return away;
+    private Set<NodeId> unreachableAmong(List<NodeId> replicas) {
+        Set<NodeId> skipped = new TreeSet<>(replicas);
+        skipped.removeIf(peers::isReachable);
+        return skipped;
     }
 
-    private <R> void begin(Order<R> order, int millis, CompletableFuture<List<R>> done) {
-        order.reportTo(done, millis);
-        if (orders.size() >= ORDERS_MAX) {
+    private <R> void begin(Audit<R> audit, int millis, CompletableFuture<List<R>> done) {
+        audit.reportTo(done, millis);
+        if (audits.size() >= AUDITS_MAX) {
             done.completeExceptionally(new RejectedExecutionException(
-                    "this node is already serving " + ORDERS_MAX + " requests of this kind; try again later"));
-        } else if (!order.goOn()) {
-            orders.add(order);
+                    "this node is already serving " + AUDITS_MAX + " requests of this kind; try again later"));
+        } else if (!audit.advance()) {
+            audits.add(audit);
         }
     }
 
     void receive(GroupId group, NodeId from, ToAuditor answer) {
-        orders.forEach(order -> order.receive(group, from, answer));
-        orders.removeIf(Order::goOn);
+        audits.forEach(audit -> audit.receive(group, from, answer));
+        audits.removeIf(Audit::advance);
     }
 
     @Override
     public boolean needsTicks() {
-        return !orders.isEmpty();
+        return !audits.isEmpty();
     }
 
     @Override
     public void tick() {
-        orders.forEach(Order::tick);
-        orders.removeIf(Order::goOn);
+        audits.forEach(Audit::tick);
+        audits.removeIf(Audit::advance);
     }
 }

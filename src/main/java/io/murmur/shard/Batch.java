@@ -19,7 +19,7 @@ final class Batch {
 
     /// A batch is full when its record reaches the maximum record size divided by this number. The rest of the
     /// maximum is reserved for one more command.
-    private static final int RECORD_PART = 16;
+    private static final int RECORD_SIZE_DIVISOR = 16;
 
     /// The time that a batch may spend on commands. After that, the thread reads its sockets before it runs another
     /// command.
@@ -45,7 +45,7 @@ final class Batch {
     private long dueNanos;
 
     // These fields are used for latency tracing.
-    private Arrivals.@Nullable Addressed handled;
+    private Arrivals.@Nullable Addressed currentMessage;
     private long workEndedNanos;
     private long lastWorkNanos;
     private long lastSyncNanos;
@@ -57,7 +57,7 @@ final class Batch {
         this.thread = thread;
         this.self = peers.self();
         this.outgoing = new Outgoing(peers.links);
-        this.bytesMax = log.recordBytesMax() / RECORD_PART;
+        this.bytesMax = log.recordBytesMax() / RECORD_SIZE_DIVISOR;
     }
 
     /// Queues a message that all protocols share, such as a command or a reply. A message to this node bypasses the
@@ -94,14 +94,14 @@ final class Batch {
     }
 
     /// Adds the record of a replica to the log record of this batch.
-    void write(GroupHost host, int kind, Consumer<BytesWriter> written) {
-        write(host.id(), kind, written);
+    void write(GroupHost host, int kind, Consumer<BytesWriter> content) {
+        write(host.id(), kind, content);
         writing.add(host);
     }
 
     /// Adds a record that does not belong to a replica, such as the decision of a two-phase commit.
-    void write(GroupId owner, int kind, Consumer<BytesWriter> written) {
-        LogRecords.write(owner, kind, written, record);
+    void write(GroupId owner, int kind, Consumer<BytesWriter> content) {
+        LogRecords.write(owner, kind, content, record);
     }
 
     boolean hasRecord() {
@@ -121,12 +121,12 @@ final class Batch {
     }
 
     /// Adds to the estimate of what the groups will write when they end their batches.
-    void grew(long bytes) {
+    void expectBytes(long bytes) {
         expectedBytes += bytes;
     }
 
     /// Returns whether the record has space for another command.
-    boolean isShort() {
+    boolean hasRecordSpace() {
         return Math.max(expectedBytes, record.size()) < bytesMax;
     }
 
@@ -169,24 +169,24 @@ final class Batch {
     }
 
     /// Sets the message that is being handled, or null between messages.
-    void handle(Arrivals.@Nullable Addressed message) {
-        handled = message;
+    void setCurrentMessage(Arrivals.@Nullable Addressed message) {
+        currentMessage = message;
     }
 
     /// Returns the time at which the message that is being handled reached this node. Between messages, it returns
     /// the current time.
     long arrivedNanos() {
-        return handled == null ? thread.nanos() : handled.nanos();
+        return currentMessage == null ? thread.nanos() : currentMessage.nanos();
     }
 
     /// Returns whether the commands of this batch have used up their time budget.
-    boolean isLate() {
+    boolean isOverTimeBudget() {
         return thread.nanos() - dueNanos > 0;
     }
 
     /// Returns whether a command that has waited for the disk may run in this batch. Such commands get a second time
     /// budget of the same length as the budget of new commands.
-    boolean hasRoom() {
-        return isShort() && thread.nanos() - dueNanos < WORK_NANOS;
+    boolean hasCapacity() {
+        return hasRecordSpace() && thread.nanos() - dueNanos < WORK_NANOS;
     }
 }

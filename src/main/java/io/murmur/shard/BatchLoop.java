@@ -16,12 +16,12 @@ import io.murmur.machine.Invariant;
 /// | state | next state |
 /// |---|---|
 /// | `IDLE` | `OPEN`, when any work has run on the shard |
-/// | `OPEN` | `RUNNING`, when the tasks queued earlier are done; `WAITING_FOR_ROOM` if the disk must catch up |
+/// | `OPEN` | `RUNNING`, when the tasks queued earlier are done; `WAITING_FOR_DISK` if the disk must catch up |
 /// | `RUNNING`, with a record | `READING_AGAIN` the first time, and `SYNCING` the second time |
 /// | `RUNNING`, without a record | `OPEN` if messages are left, otherwise `IDLE` |
 /// | `READING_AGAIN` | the same as for `OPEN`, after the sockets have been read |
 /// | `SYNCING` | `OPEN` |
-/// | `WAITING_FOR_ROOM` | the same as for `OPEN`, a few milliseconds later |
+/// | `WAITING_FOR_DISK` | the same as for `OPEN`, a few milliseconds later |
 ///
 /// In every state except `IDLE` and `RUNNING`, exactly one task of this class is queued on the thread.
 final class BatchLoop {
@@ -38,10 +38,10 @@ final class BatchLoop {
         /// The sync is queued behind the replies that are ready, so that those replies do not wait for it.
         SYNCING,
         /// The batch is postponed until the log has space and the checkpoints have caught up.
-        WAITING_FOR_ROOM
+        WAITING_FOR_DISK
     }
 
-    private static final int ROOM_MILLIS = 5;
+    private static final int DISK_WAIT_MILLIS = 5;
 
     private final ShardLoop loop;
     private final ShardThread thread;
@@ -52,7 +52,7 @@ final class BatchLoop {
     private State state = State.IDLE;
 
     /// Whether commands have used up the time budget of this batch.
-    private boolean isLate;
+    private boolean isOutOfTime;
 
     BatchLoop(ShardLoop loop, ShardThread thread, Peers peers, Batch batch, ShardFiles files, GroupTable groups) {
         this.loop = loop;
@@ -67,16 +67,16 @@ final class BatchLoop {
     void open() {
         if (state == State.IDLE) {
             state = State.OPEN;
-            loop.execute(this::end);
+            loop.execute(this::runBatch);
         }
     }
 
     /// Returns whether message handling is paused until the disk has caught up.
-    boolean isWaitingForRoom() {
-        return state == State.WAITING_FOR_ROOM;
+    boolean isWaitingForDisk() {
+        return state == State.WAITING_FOR_DISK;
     }
 
-    private void end() {
+    private void runBatch() {
         State previous = state;
         state = State.RUNNING;
         batch.setBusy(false);
@@ -95,10 +95,10 @@ final class BatchLoop {
         if (!peers.takesPart()) {
             runWithoutReplicas();
             return;
-        } else if (!files.hasRoom()) {
+        } else if (!files.canAppend()) {
             // The wait is short: a checkpoint or a new log segment completes soon, or DiskWatch finds the disk full.
-            state = State.WAITING_FOR_ROOM;
-            loop.schedule(this::end, ROOM_MILLIS);
+            state = State.WAITING_FOR_DISK;
+            loop.schedule(this::runBatch, DISK_WAIT_MILLIS);
             return;
         }
         handleArrived();
@@ -107,14 +107,14 @@ final class BatchLoop {
         if (!batch.hasRecord()) {
             batch.dropRecord();
             if (!batch.arrived.isEmpty()) {
-                endAfterReading(State.OPEN);
+                runBatchAfterReading(State.OPEN);
             }
             finish();
         } else if (previous == State.READING_AGAIN) {
             state = State.SYNCING;
             loop.execute(() -> thread.guard(this::sync));
         } else {
-            endAfterReading(State.READING_AGAIN);
+            runBatchAfterReading(State.READING_AGAIN);
         }
     }
 
@@ -122,7 +122,7 @@ final class BatchLoop {
         if (!thread.isClosed()) {
             Invariant.check(state == State.SYNCING, "no batch may run between a record and its sync");
             // Queue the next batch first, so that batches continue even if a replica fails on a corrupt row below.
-            endAfterReading(State.OPEN);
+            runBatchAfterReading(State.OPEN);
             long began = thread.nanos();
             files.append();
             batch.endSync(thread.nanos() - began);
@@ -138,10 +138,10 @@ final class BatchLoop {
     /// Runs the batch after the thread has read its sockets. An event loop reads its sockets before it runs a
     /// scheduled task. Reading can queue further tasks, so the scheduled task queues the batch once more, behind
     /// them.
-    private void endAfterReading(State next) {
+    private void runBatchAfterReading(State next) {
         state = next;
         batch.setBusy(true);
-        loop.schedule(() -> loop.execute(this::end), 0);
+        loop.schedule(() -> loop.execute(this::runBatch), 0);
     }
 
     /// Delivers the waiting messages, and then ends the batch of each affected group. Ending a batch can produce
@@ -149,7 +149,7 @@ final class BatchLoop {
     private void handleArrived() {
         thread.readTime();
         batch.beginWork();
-        isLate = false;
+        isOutOfTime = false;
         for (deliverArrived(); !batch.touched.isEmpty(); deliverArrived()) {
             for (GroupHost one : batch.touched.clear()) {
                 groups.endBatch(one);
@@ -161,24 +161,24 @@ final class BatchLoop {
     }
 
     private void deliverArrived() {
-        while (batch.isShort()) {
-            Arrivals.Addressed one = batch.arrived.poll(!isLate);
-            if (one == null && !groups.transactions.proceed()) {
+        while (batch.hasRecordSpace()) {
+            Arrivals.Addressed one = batch.arrived.poll(!isOutOfTime);
+            if (one == null && !groups.transactions.deliverReplies()) {
                 return;
             } else if (one == null) {
                 continue;
             }
-            batch.grew(one.bytes());
+            batch.expectBytes(one.bytes());
             if (one.message() instanceof GroupMessage.Page) {
                 // The rows of a snapshot are not written to the log, but they also take memory until the next
                 // checkpoint.
                 files.noteChanged(one.bytes());
             }
-            batch.handle(one);
+            batch.setCurrentMessage(one);
             groups.deliver(one);
-            batch.handle(null);
-            if (one.isCommand() && batch.isLate()) {
-                isLate = true;
+            batch.setCurrentMessage(null);
+            if (one.isCommand() && batch.isOverTimeBudget()) {
+                isOutOfTime = true;
                 peers.busy.noteLateBatch();
             }
         }
@@ -194,7 +194,7 @@ final class BatchLoop {
                 groups.deliver(one);
             }
         }
-        groups.transactions.proceed();
+        groups.transactions.deliverReplies();
         batch.sendAll();
         groups.tickLater();
     }

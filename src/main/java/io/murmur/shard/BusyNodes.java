@@ -77,7 +77,7 @@ public final class BusyNodes {
     }
 
     /// Returns whether the replies of a node are late because that node or this node is busy.
-    boolean delays(NodeId node) {
+    boolean isDelayed(NodeId node) {
         Long until = untilNanos.get(node);
         return !now.hasReached(stalledUntilNanos) || (until != null && !now.hasReached(until));
     }

@@ -72,7 +72,7 @@ public final class CatchUp {
     void tick() {
         ticks++;
         if (!isRebuilt) {
-            noteVoters();
+            checkVoters();
         }
         if (waiting.isEmpty()) {
             return;
@@ -105,7 +105,7 @@ public final class CatchUp {
 
     /// Finds the replicas that should vote but cannot, and waits for them too. It is also called when the partition
     /// map changes, because a node that has lost data may be assigned further groups.
-    void noteVoters() {
+    void checkVoters() {
         List<GroupId> lacking = peers.groups().stream()
                 .filter(group -> peers.votersOf(group).contains(peers.self()) && !isVoter(hosted.get(group)))
                 .toList();

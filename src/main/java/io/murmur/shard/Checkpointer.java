@@ -3,7 +3,7 @@ package io.murmur.shard;
 import io.murmur.log.Log;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -92,7 +92,7 @@ final class Checkpointer {
     }
 
     /// Begins a checkpoint if enough has been logged or changed since the last one.
-    void beginIfMuch() {
+    void beginIfLarge() {
         long groups = owner.hosted().size();
         if (loggedBytes > Math.clamp(groups * LOGGED_BYTES_PER_GROUP, LOGGED_BYTES_MIN, LOGGED_BYTES_MAX)) {
             loggedBytes = 0;
@@ -110,32 +110,32 @@ final class Checkpointer {
         if (isRunning || isEarly || !files.uses(stored)) {
             return;
         }
-        List<GroupHost> some =
+        List<GroupHost> included =
                 owner.hosted().stream().filter(GroupHost::needsCheckpoint).toList();
-        boolean hasChanges = !some.isEmpty() || files.decisions().needsCheckpoint();
+        boolean hasChanges = !included.isEmpty() || files.decisions().needsCheckpoint();
         if (!hasChanges && !isUnflushed) {
             return;
         }
-        Room room = files.room();
+        FreeSpace room = files.room();
         // When disk space is low, the log must reuse its files instead of growing.
-        boolean isFlushDue = some.stream().anyMatch(one -> one.group().needsFlush())
+        boolean isFlushDue = included.stream().anyMatch(host -> host.group().needsFlush())
                 || thread.now().hasReached(flushNanos)
                 || replayedBytes > 2 * dirtyBytesMax
-                || room != Room.ENOUGH
+                || room != FreeSpace.ENOUGH
                 || log.shortage() != null;
         // A flush that runs out of disk space would stop the node.
-        if (room != Room.NONE && (hasChanges || isFlushDue)) {
-            write(some, isFlushDue);
+        if (room != FreeSpace.NONE && (hasChanges || isFlushDue)) {
+            write(included, isFlushDue);
         }
     }
 
-    private void write(List<GroupHost> some, boolean isFlushDue) {
+    private void write(List<GroupHost> included, boolean isFlushDue) {
         isRunning = true;
         long bytes = dirtyBytes;
         long last = log.last();
         Invariant.check(files.progress().isSynced(last), "a checkpoint must not be ahead of the synced log");
         List<StoredRows.Changes> changes = new ArrayList<>();
-        some.forEach(one -> changes.add(one.beginCheckpoint()));
+        included.forEach(host -> changes.add(host.beginCheckpoint()));
         if (files.decisions().needsCheckpoint()) {
             changes.add(new StoredRows.Changes(
                     HostedCoordinator.DECISIONS, Map.of(), files.decisions().beginCheckpoint()::accept));
@@ -154,7 +154,7 @@ final class Checkpointer {
                     stored.beginFlush();
                 }
                 boolean isFlushing = stored.isFlushing();
-                end(() -> written(some, bytes, last, flushes, isFlushing));
+                end(() -> onWritten(included, bytes, last, flushes, isFlushing));
             } catch (IOException failed) {
                 end(() -> thread.interrupted(String.valueOf(failed.getMessage()), failed));
             }
@@ -175,11 +175,11 @@ final class Checkpointer {
     /// @param last the last log record at the time when the checkpoint began
     /// @param flushes whether a flush has begun that includes this checkpoint
     /// @param isFlushing whether that flush, or an earlier one, is still running
-    private void written(List<GroupHost> some, long bytes, long last, boolean flushes, boolean isFlushing) {
+    private void onWritten(List<GroupHost> included, long bytes, long last, boolean flushes, boolean isFlushing) {
         isUnflushed = !flushes || isFlushing;
         Invariant.check(bytes <= dirtyBytes, "a checkpoint cannot write more than has changed");
         dirtyBytes -= bytes;
-        some.forEach(GroupHost::endCheckpoint);
+        included.forEach(GroupHost::endCheckpoint);
         if (flushes) {
             flush = new Flush(firstNeeded(last), replayedBytes - dirtyBytes);
         }
@@ -200,11 +200,11 @@ final class Checkpointer {
         long needed = last + 1;
         long stale = Math.min(flushedRecord + 1, log.firstOfSegment());
         boolean rewrites = files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG);
-        for (GroupHost one : owner.hosted()) {
-            long first = one.group().neededFrom(last);
+        for (GroupHost host : owner.hosted()) {
+            long first = host.group().neededFrom(last);
             needed = Math.min(needed, first);
             if (first < stale && rewrites && files.mayWrite()) {
-                one.touch().rewrite(log.recordBytesMax() / 2);
+                host.touch().rewrite(log.recordBytesMax() / 2);
             }
         }
         flushedRecord = last;

@@ -58,24 +58,24 @@ public final class ClientCommands implements ShardClients {
 
     /// A command is small if its size is less than [Limits#bytes] divided by this number. Small commands may use
     /// twice the byte limit, so that they do not wait behind clients that write large values.
-    private static final int SMALL_PART = 64;
+    private static final int SMALL_DIVISOR = 64;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private record Arrived(
-            GroupId group, GroupRequest call, long weight, int timeoutMillis, long untilNanos, Receiver receiver) {}
+            GroupId group, GroupRequest call, long weight, int timeoutMillis, long deadlineNanos, Receiver receiver) {}
 
     private record Waiting(Receiver receiver, long weight) {}
 
     private final Executor loop;
     private final Limits limits;
     private final ConcurrentLinkedQueue<Arrived> arrived = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean wakes = new AtomicBoolean();
+    private final AtomicBoolean isWakePending = new AtomicBoolean();
     private final AtomicInteger inFlight = new AtomicInteger();
 
     // The following fields are used only on the shard's thread.
-    private final ArrayDeque<Arrived> line = new ArrayDeque<>();
-    private final LookupTable<Long, Integer> inLine = new LookupTable<>();
+    private final ArrayDeque<Arrived> queue = new ArrayDeque<>();
+    private final LookupTable<Long, Integer> queuedByConnection = new LookupTable<>();
     private final LookupTable<Long, Waiting> waiting = new LookupTable<>();
     private long bytes;
     private long lastId;
@@ -116,8 +116,8 @@ public final class ClientCommands implements ShardClients {
     }
 
     private void wake() {
-        if (wakes.compareAndSet(false, true)) {
-            loop.execute(this::take);
+        if (isWakePending.compareAndSet(false, true)) {
+            loop.execute(this::drain);
         }
     }
 
@@ -127,51 +127,51 @@ public final class ClientCommands implements ShardClients {
     }
 
     /// Starts the queued and the newly arrived commands, as far as the byte limit allows. Runs on the shard's thread.
-    private void take() {
-        wakes.set(false);
+    private void drain() {
+        isWakePending.set(false);
         long nanos = System.nanoTime();
-        for (Arrived first = line.peek(); first != null && hasRoomFor(first); first = line.peek()) {
-            line.remove();
-            countInLine(first, -1);
+        for (Arrived first = queue.peek(); first != null && fitsByteLimit(first); first = queue.peek()) {
+            queue.remove();
+            countQueued(first, -1);
             start(first, nanos);
         }
-        for (Arrived one = arrived.poll(); one != null; one = arrived.poll()) {
+        for (Arrived pending = arrived.poll(); pending != null; pending = arrived.poll()) {
             // A command must not overtake a queued command of the same connection.
-            if (inLine.contains(one.call().connection()) || !hasRoomFor(one)) {
-                line.add(one);
-                countInLine(one, 1);
+            if (queuedByConnection.contains(pending.call().connection()) || !fitsByteLimit(pending)) {
+                queue.add(pending);
+                countQueued(pending, 1);
             } else {
-                start(one, nanos);
+                start(pending, nanos);
             }
         }
     }
 
-    private void countInLine(Arrived one, int more) {
-        long connection = one.call().connection();
-        Integer before = inLine.remove(connection);
-        int count = (before == null ? 0 : before) + more;
+    private void countQueued(Arrived pending, int delta) {
+        long connection = pending.call().connection();
+        Integer before = queuedByConnection.remove(connection);
+        int count = (before == null ? 0 : before) + delta;
         if (count > 0) {
-            inLine.put(connection, count);
+            queuedByConnection.put(connection, count);
         }
     }
 
-    private boolean hasRoomFor(Arrived one) {
-        boolean isSmall = one.weight() < limits.bytes() / SMALL_PART;
-        return bytes == 0 || bytes + one.weight() <= (isSmall ? 2 * limits.bytes() : limits.bytes());
+    private boolean fitsByteLimit(Arrived pending) {
+        boolean isSmall = pending.weight() < limits.bytes() / SMALL_DIVISOR;
+        return bytes == 0 || bytes + pending.weight() <= (isSmall ? 2 * limits.bytes() : limits.bytes());
     }
 
-    private void start(Arrived one, long nanos) {
+    private void start(Arrived pending, long nanos) {
         Sender opened = sender;
         if (opened == null) {
             inFlight.decrementAndGet();
-            one.receiver().gaveUp(false);
-        } else if (nanos - one.untilNanos() >= 0) {
+            pending.receiver().gaveUp(false);
+        } else if (nanos - pending.deadlineNanos() >= 0) {
             inFlight.decrementAndGet();
-            one.receiver().overloaded();
+            pending.receiver().overloaded();
         } else {
-            bytes += one.weight();
-            waiting.put(++lastId, new Waiting(one.receiver(), one.weight()));
-            opened.call(one.group(), one.call().numbered(lastId), one.timeoutMillis());
+            bytes += pending.weight();
+            waiting.put(++lastId, new Waiting(pending.receiver(), pending.weight()));
+            opened.call(pending.group(), pending.call().numbered(lastId), pending.timeoutMillis());
         }
     }
 
@@ -193,8 +193,8 @@ public final class ClientCommands implements ShardClients {
 
     @Override
     public boolean isAwaited(long id) {
-        Waiting one = waiting.get(id);
-        return one != null && one.receiver().isAwaited();
+        Waiting pending = waiting.get(id);
+        return pending != null && pending.receiver().isAwaited();
     }
 
     private @Nullable Receiver end(long id) {
@@ -204,7 +204,7 @@ public final class ClientCommands implements ShardClients {
         }
         inFlight.decrementAndGet();
         bytes -= ended.weight();
-        if (!line.isEmpty()) {
+        if (!queue.isEmpty()) {
             wake();
         }
         return ended.receiver();

@@ -35,10 +35,10 @@ final class DamageRepair {
     private final ShardFiles files;
     private final Consumer<Consumer<Audits>> auditor;
     private final Runnable replaceFiles;
-    private boolean isBusy;
+    private boolean isComparing;
     private int pauseMillis = PAUSE_MILLIS;
-    private long againNanos;
-    private String told = "";
+    private long retryNanos;
+    private String loggedObstacle = "";
 
     /// Creates the repair, which makes its first attempt at the next tick.
     ///
@@ -54,7 +54,7 @@ final class DamageRepair {
         this.files = files;
         this.auditor = auditor;
         this.replaceFiles = replaceFiles;
-        this.againNanos = thread.now().nanos();
+        this.retryNanos = thread.now().nanos();
     }
 
     private SortedMap<GroupId, List<NodeId>> hosted() {
@@ -78,10 +78,10 @@ final class DamageRepair {
 
     /// Starts another attempt if one is due.
     void tick() {
-        if (!isBusy && thread.now().hasReached(againNanos)) {
+        if (!isComparing && thread.now().hasReached(retryNanos)) {
             String obstacle = obstacle();
             if (obstacle == null) {
-                isBusy = true;
+                isComparing = true;
                 // Comparing all rows takes a long time, so check afterwards that the replicas are still available.
                 compare(true, () -> compare(false, replaceFiles));
             } else {
@@ -98,18 +98,18 @@ final class DamageRepair {
             return RowFiles.asideOf(files.disk().path())
                     + " is left from earlier damage. Replace the disk, or move that directory away";
         }
-        if (!files.hasRoomForCopy()) {
+        if (!files.hasSpaceForCopy()) {
             return "the disk has no space for a second copy of the rows. Free disk space";
         }
-        boolean areThere = hosted().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
-        return areThere ? null : "too few other replicas are available. Start or reconnect their nodes";
+        boolean hasMajorities = hosted().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
+        return hasMajorities ? null : "too few other replicas are available. Start or reconnect their nodes";
     }
 
-    private void compare(boolean reads, Runnable then) {
+    private void compare(boolean comparesRows, Runnable then) {
         CompletableFuture<List<ComparedReplicas>> done = new CompletableFuture<>();
-        auditor.accept(audits -> audits.compare(List.copyOf(hosted().keySet()), reads, 0, Integer.MAX_VALUE, done));
+        auditor.accept(audits -> audits.compare(List.copyOf(hosted().keySet()), comparesRows, 0, Integer.MAX_VALUE, done));
         var _ = done.whenComplete((found, refused) -> thread.runLater(() -> {
-            if (refused == null && found.stream().allMatch(this::isWholeElsewhere)) {
+            if (refused == null && found.stream().allMatch(this::isIntactElsewhere)) {
                 then.run();
             } else {
                 postpone("too few other replicas are known to be intact. Run bin/murmur verify", pauseMillis);
@@ -118,7 +118,7 @@ final class DamageRepair {
         }));
     }
 
-    private boolean isWholeElsewhere(ComparedReplicas found) {
+    private boolean isIntactElsewhere(ComparedReplicas found) {
         return found.isFinished()
                 && found.differing().isEmpty()
                 && hasMajority(
@@ -126,16 +126,16 @@ final class DamageRepair {
     }
 
     private void postpone(String obstacle, int millis) {
-        isBusy = false;
-        againNanos = thread.now().nanosAfterMillis(millis);
-        if (!obstacle.equals(told)) {
-            told = obstacle;
-            LOG.error("The corrupt rows of {} namespaces cannot be repaired yet: {}", files.protocolWords(), obstacle);
+        isComparing = false;
+        retryNanos = thread.now().nanosAfterMillis(millis);
+        if (!obstacle.equals(loggedObstacle)) {
+            loggedObstacle = obstacle;
+            LOG.error("The corrupt rows of {} namespaces cannot be repaired yet: {}", files.protocolNames(), obstacle);
         }
     }
 
     /// Returns the reason why the last attempt was postponed, or an empty string if none was.
-    String obstacleTold() {
-        return told;
+    String lastObstacle() {
+        return loggedObstacle;
     }
 }

@@ -31,16 +31,16 @@ final class Detours implements ShardLinks {
     private static final byte[] MARK = {0, 2};
 
     private static final int PROBE = 0;
-    private static final int ANSWER = 1;
+    private static final int PROBE_REPLY = 1;
     private static final int FRAME = 2;
 
     /// The relay route to one node, as learned from the last relayed frame of that node.
-    private static final class Way {
-        private @Nullable NodeId through;
+    private static final class Route {
+        private @Nullable NodeId relay;
         /// The start number of the node's process. A relayed frame is addressed to one process, because replicas
         /// detect a duplicate command only within one process.
         private long start;
-        private boolean isAnswering;
+        private boolean isReplying;
         private long untilNanos;
         /// The number of ticks for which the direct link still counts as down because the node has sent a probe. The
         /// node may notice the failure before this node does.
@@ -50,7 +50,7 @@ final class Detours implements ShardLinks {
     private final NodeId self;
     private long start;
     private final ShardLinks direct;
-    private final Map<NodeId, Way> ways = new TreeMap<>();
+    private final Map<NodeId, Route> routes = new TreeMap<>();
     private int ticks;
 
     /// Creates the routes of this node.
@@ -70,9 +70,9 @@ final class Detours implements ShardLinks {
 
     /// Updates the set of the cluster's nodes.
     void follow(Set<NodeId> nodes) {
-        ways.keySet().retainAll(nodes);
-        nodes.forEach(node -> ways.computeIfAbsent(node, _ -> new Way()));
-        ways.remove(self);
+        routes.keySet().retainAll(nodes);
+        nodes.forEach(node -> routes.computeIfAbsent(node, _ -> new Route()));
+        routes.remove(self);
     }
 
     @Override
@@ -80,41 +80,41 @@ final class Detours implements ShardLinks {
         if (direct.isReachable(node)) {
             return true;
         }
-        Way way = ways.get(node);
-        return way != null && way.isAnswering;
+        Route route = routes.get(node);
+        return route != null && route.isReplying;
     }
 
     @Override
     public void send(NodeId to, byte[] frame) {
-        Way way = ways.get(to);
-        boolean isCut = way != null && (way.probedTicks > 0 || !direct.isReachable(to));
-        if (way != null && isCut && way.through != null && direct.isReachable(way.through)) {
-            send(FRAME, to, way.start, way.through, frame);
+        Route route = routes.get(to);
+        boolean isLinkDown = route != null && (route.probedTicks > 0 || !direct.isReachable(to));
+        if (route != null && isLinkDown && route.relay != null && direct.isReachable(route.relay)) {
+            send(FRAME, to, route.start, route.relay, frame);
         } else {
             direct.send(to, frame);
         }
     }
 
-    private void send(int kind, NodeId to, long itsStart, NodeId through, byte[] content) {
+    private void send(int kind, NodeId to, long peerStart, NodeId relay, byte[] content) {
         BytesWriter out = new BytesWriter(64 + content.length).raw(MARK).u8(kind);
-        out.i64(self.bits()).i64(to.bits()).varint(start).varint(itsStart);
-        direct.send(through, out.raw(content).toByteArray());
+        out.i64(self.bits()).i64(to.bits()).varint(start).varint(peerStart);
+        direct.send(relay, out.raw(content).toByteArray());
     }
 
     /// Probes the nodes that are not directly reachable. Must be called several times a second.
     void tick(Now now) {
         ticks++;
         List<NodeId> neighbours =
-                ways.keySet().stream().filter(direct::isReachable).toList();
-        ways.forEach((node, way) -> {
-            way.probedTicks = Math.max(0, way.probedTicks - 1);
-            NodeId through = way.through;
-            if (through == null || now.hasReached(way.untilNanos) || !direct.isReachable(through)) {
-                way.isAnswering = false;
+                routes.keySet().stream().filter(direct::isReachable).toList();
+        routes.forEach((node, route) -> {
+            route.probedTicks = Math.max(0, route.probedTicks - 1);
+            NodeId relay = route.relay;
+            if (relay == null || now.hasReached(route.untilNanos) || !direct.isReachable(relay)) {
+                route.isReplying = false;
             }
             if (!direct.isReachable(node) && !neighbours.isEmpty()) {
                 NodeId next = neighbours.get(Math.floorMod(ticks, neighbours.size()));
-                send(PROBE, node, 0, way.isAnswering && through != null ? through : next, new byte[0]);
+                send(PROBE, node, 0, route.isReplying && relay != null ? relay : next, new byte[0]);
             }
         });
     }
@@ -124,32 +124,32 @@ final class Detours implements ShardLinks {
     }
 
     /// Handles a frame for which [#isDetoured] is true. Forwards the frame if it is addressed to another node, and
-    /// otherwise passes its content to `here`.
-    void receive(NodeId neighbour, byte[] frame, Now now, BiConsumer<NodeId, byte[]> here) {
+    /// otherwise passes its content to `localReceiver`.
+    void receive(NodeId neighbour, byte[] frame, Now now, BiConsumer<NodeId, byte[]> localReceiver) {
         BytesReader in = new BytesReader(frame).skip(MARK.length);
         int kind = in.count(FRAME);
         NodeId from = new NodeId(in.i64());
         NodeId to = new NodeId(in.i64());
-        long itsStart = in.varint();
+        long peerStart = in.varint();
         long ownStart = in.varint();
-        Way way = ways.get(from);
+        Route route = routes.get(from);
         if (!to.equals(self)) {
             if (from.equals(neighbour) && direct.isReachable(from) && direct.isReachable(to)) {
                 direct.send(to, frame);
             }
-        } else if (way != null && (kind == PROBE || ownStart == start)) {
-            way.through = neighbour;
-            way.start = itsStart;
+        } else if (route != null && (kind == PROBE || ownStart == start)) {
+            route.relay = neighbour;
+            route.start = peerStart;
             switch (kind) {
                 case PROBE -> {
-                    way.probedTicks = PROBED_TICKS;
-                    send(ANSWER, from, itsStart, neighbour, new byte[0]);
+                    route.probedTicks = PROBED_TICKS;
+                    send(PROBE_REPLY, from, peerStart, neighbour, new byte[0]);
                 }
-                case ANSWER -> {
-                    way.isAnswering = true;
-                    way.untilNanos = now.nanosAfterMillis(VALID_MILLIS);
+                case PROBE_REPLY -> {
+                    route.isReplying = true;
+                    route.untilNanos = now.nanosAfterMillis(VALID_MILLIS);
                 }
-                default -> here.accept(from, in.raw(in.remaining()));
+                default -> localReceiver.accept(from, in.raw(in.remaining()));
             }
         }
     }

@@ -41,12 +41,12 @@ final class DiskStates {
     /// restarted.
     private static final int VALID_MILLIS = 1_000;
 
-    private record Heard(State state, long untilNanos) {}
+    private record Announcement(State state, long untilNanos) {}
 
     private final NodeId self;
     private final ShardLinks links;
     private final Supplier<Set<NodeId>> nodes;
-    private final Map<NodeId, Heard> heard = new TreeMap<>();
+    private final Map<NodeId, Announcement> announcements = new TreeMap<>();
     private State own = State.FINE;
 
     DiskStates(NodeId self, Supplier<Set<NodeId>> nodes, ShardLinks links) {
@@ -64,14 +64,14 @@ final class DiskStates {
                     .forEach(node -> links.send(node, new byte[] {state.code}));
         }
         own = state;
-        heard.values().removeIf(one -> now.hasReached(one.untilNanos()));
+        announcements.values().removeIf(one -> now.hasReached(one.untilNanos()));
     }
 
     /// Handles the one-byte frame that another node has sent.
     void receive(NodeId from, byte code, Now now) {
         for (State state : State.values()) {
             if (state.code == code) {
-                heard.put(from, new Heard(state, now.nanosAfterMillis(VALID_MILLIS)));
+                announcements.put(from, new Announcement(state, now.nanosAfterMillis(VALID_MILLIS)));
             }
         }
     }
@@ -80,15 +80,15 @@ final class DiskStates {
         if (node.equals(self)) {
             return own;
         }
-        Heard last = heard.get(node);
+        Announcement last = announcements.get(node);
         return last == null ? State.FINE : last.state();
     }
 
     /// Returns whether a majority of the replicas is reachable, but too few of them have disk space for a write.
     ///
     /// @param usesReserve whether the write may use the reserve
-    boolean lacksRoom(List<NodeId> members, boolean usesReserve) {
-        if (own == State.FINE && heard.isEmpty()) {
+    boolean lacksDiskSpace(List<NodeId> members, boolean usesReserve) {
+        if (own == State.FINE && announcements.isEmpty()) {
             return false;
         }
         List<State> reached = members.stream()
@@ -97,9 +97,9 @@ final class DiskStates {
                 .filter(state -> state != State.DAMAGED)
                 .toList();
         int majority = Quorums.majorityOf(members.size());
-        long withRoom = reached.stream()
+        long withSpace = reached.stream()
                 .filter(state -> usesReserve ? state.takesPart() : state == State.FINE)
                 .count();
-        return reached.size() >= majority && withRoom < majority;
+        return reached.size() >= majority && withSpace < majority;
     }
 }

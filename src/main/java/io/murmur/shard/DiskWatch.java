@@ -5,8 +5,8 @@ import io.murmur.engine.Sequenced;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
-import io.murmur.storage.Room;
-import io.murmur.storage.failure.LastingTrouble;
+import io.murmur.storage.FreeSpace;
+import io.murmur.storage.failure.ProblemLogLimiter;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.storage.rows.StoredRows;
@@ -38,7 +38,7 @@ final class DiskWatch {
     private final DiskStates states;
     private final ShardFiles files;
     private final Supplier<DamageRepair> repairs;
-    private final LastingTrouble shortage = new LastingTrouble();
+    private final ProblemLogLimiter shortage = new ProblemLogLimiter();
     private Predicate<Request> isWrite = _ -> true;
     private @Nullable RowScrub scrub;
     /// The pending repair. It is not null while the rows are known to be corrupt.
@@ -68,7 +68,7 @@ final class DiskWatch {
     private void scrubPage(StoredRows stored) {
         RowScrub reading = scrub;
         if (reading != null && repair == null && files.uses(stored)) {
-            files.readAside(() -> {
+            files.readInBackground(() -> {
                 Long pause = stored.whileOpen(() -> reading.readPage(stored));
                 if (pause != null) {
                     loop.schedule(() -> scrubPage(stored), pause);
@@ -80,7 +80,7 @@ final class DiskWatch {
     /// Returns whether an operation must be rejected because it writes and too few replicas have disk space. Commands
     /// that remove data may use the reserve.
     boolean refuses(GroupOperation operation, List<NodeId> members) {
-        if (!states.lacksRoom(members, false)) {
+        if (!states.lacksDiskSpace(members, false)) {
             return false;
         }
         // The reply of an operation with a sequence number is stored, so even a read in such an operation writes to
@@ -90,7 +90,7 @@ final class DiskWatch {
                 .filter(command -> !Sequenced.opens(command))
                 .map(Sequenced::unwrap)
                 .filter(command -> isSequenced || isWrite.test(command))
-                .anyMatch(write -> !Removals.include(write) || states.lacksRoom(members, true));
+                .anyMatch(write -> !Removals.include(write) || states.lacksDiskSpace(members, true));
     }
 
     void tick() {
@@ -115,30 +115,30 @@ final class DiskWatch {
     }
 
     private DiskStates.State stateWith(Log log) {
-        Room left = files.room();
-        IOException ofLog = log.shortage();
-        if (ofLog != null) {
+        FreeSpace left = files.room();
+        IOException logShortage = log.shortage();
+        if (logShortage != null) {
             log.makeRoom();
         }
-        boolean isFull = left == Room.NONE || ofLog != null;
+        boolean isFull = left == FreeSpace.NONE || logShortage != null;
         switch (shortage.note(isFull, peers.now().nanos())) {
             case NONE -> {}
             case BEGAN, LASTS ->
                 LOG.warn(
                         "The replicas of {} namespaces are paused until the disk has free space: {}",
-                        files.protocolWords(),
-                        ofLog == null ? "less than a quarter of murmur.storage.reserve is left" : ofLog.getMessage());
-            case ENDED -> LOG.info("The replicas of {} namespaces have disk space again", files.protocolWords());
+                        files.protocolNames(),
+                        logShortage == null ? "less than a quarter of murmur.storage.reserve is left" : logShortage.getMessage());
+            case ENDED -> LOG.info("The replicas of {} namespaces have disk space again", files.protocolNames());
         }
         return isFull
                 ? DiskStates.State.FULL
-                : left == Room.RESERVE ? DiskStates.State.NEARLY_FULL : DiskStates.State.FINE;
+                : left == FreeSpace.RESERVE ? DiskStates.State.NEARLY_FULL : DiskStates.State.FINE;
     }
 
     /// Records that corrupt rows were found, and returns the pending repair.
-    DamageRepair found(String damage) {
+    DamageRepair reportDamage(String damage) {
         if (repair == null) {
-            LOG.error("Rows of {} namespaces are corrupt: {}", files.protocolWords(), damage);
+            LOG.error("Rows of {} namespaces are corrupt: {}", files.protocolNames(), damage);
             repair = repairs.get();
             if (scrub != null) {
                 scrub.noteFlaw();
@@ -158,7 +158,7 @@ final class DiskWatch {
     }
 
     /// Ends the repair after the corrupt files have been moved aside and the shard has opened empty ones.
-    void replaced() {
+    void onFilesReplaced() {
         Path aside = RowFiles.asideOf(files.disk().path());
         LOG.warn("The corrupt files were moved to {}; this node fetches their rows from the other replicas", aside);
         repair = null;

@@ -6,7 +6,7 @@ import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.Rows;
 import io.murmur.consensus.group.WantedRows;
 import io.murmur.engine.Engine;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Budget;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -75,7 +75,7 @@ public final class GroupHost {
         return shared.engine();
     }
 
-    public Surroundings surroundings() {
+    public CommandEnvironment surroundings() {
         return shared.context().surroundingsOf(id);
     }
 
@@ -134,12 +134,12 @@ public final class GroupHost {
 
     /// Announces that the replica will write about this number of additional bytes when its batch ends.
     public void grew(long bytes) {
-        shared.batch().grew(bytes);
+        shared.batch().expectBytes(bytes);
     }
 
     /// Returns whether a command that has waited for the disk may run in this batch.
     public boolean hasRoom() {
-        return shared.batch().hasRoom();
+        return shared.batch().hasCapacity();
     }
 
     /// Returns whether the replica may start a write of its own accord, for example to delete expired keys.
@@ -163,7 +163,7 @@ public final class GroupHost {
     /// @param then runs in a batch of this replica when the rows are in memory
     public void load(WantedRows wanted, Runnable then) {
         if (loading.add(wanted)) {
-            RecentRows.Reading reading = rows.read(wanted);
+            RecentRows.BackgroundRead reading = rows.read(wanted);
             shared.files().read(reading, () -> {
                 loading.remove(wanted);
                 rows.loaded(reading);
@@ -185,12 +185,12 @@ public final class GroupHost {
 
     /// Returns whether the last search for expired keys has probably left some of them.
     public boolean hasManyExpired() {
-        return rows.hasManyEnded();
+        return rows.hasManyExpired();
     }
 
     /// Returns whether the rate limit allows another page of a snapshot.
     public boolean mayCopy() {
-        return shared.copying().hasRoom(shared.thread().now());
+        return shared.copying().mayProceed(shared.thread().now());
     }
 
     /// Counts a received page of a snapshot against the rate limit.

@@ -67,7 +67,7 @@ public final class GroupPlan {
     private List<Integer> homesOf(int place) {
         return switch (namespaces.all().get(place).kind()) {
             case NamespaceKind.Leaderless _ -> List.of();
-            case NamespaceKind.Raft(var together) -> together ? List.of(homeOfAll(place, homes)) : allHomes();
+            case NamespaceKind.Raft(var together) -> together ? List.of(homeOfSingleGroup(place, homes)) : allHomes();
             case NamespaceKind.Paxos _ -> allHomes();
         };
     }
@@ -80,7 +80,7 @@ public final class GroupPlan {
     ///
     /// Neighbouring partitions often have the same leader. So the home partitions are spread by the golden ratio,
     /// which leaves no large gap for any number of namespaces.
-    private static int homeOfAll(int place, Partitions homes) {
+    private static int homeOfSingleGroup(int place, Partitions homes) {
         return (int) ((((place * 0x9E37_79B9L) & 0xFFFF_FFFFL) * homes.count()) >>> 32);
     }
 
@@ -112,7 +112,7 @@ public final class GroupPlan {
     /// Returns the partition whose nodes store a key. This works for every kind of namespace.
     public static int homeOf(Key key, Namespaces namespaces, Partitions homes) {
         int place = namespaces.placeOf(key);
-        return namespaces.all().get(place).together() ? homeOfAll(place, homes) : homes.of(key);
+        return namespaces.all().get(place).together() ? homeOfSingleGroup(place, homes) : homes.of(key);
     }
 
     /// Returns the home partitions of the namespaces with a single group. Such a partition stores keys of any slot.
@@ -199,7 +199,7 @@ public final class GroupPlan {
     }
 
     /// Returns whether any namespace is leaderless, and therefore has no groups.
-    public boolean hasOthers() {
+    public boolean hasLeaderless() {
         return namespaces.all().stream().anyMatch(Namespace::isLeaderless);
     }
 }

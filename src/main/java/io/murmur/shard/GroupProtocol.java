@@ -31,7 +31,7 @@ public interface GroupProtocol {
     int kind();
 
     /// Returns the value of the setting `protocol` that selects this protocol. It is used in log messages.
-    String word();
+    String name();
 
     /// Returns whether this protocol runs the given group. May be called from any thread.
     boolean runs(GroupId group);

@@ -11,10 +11,10 @@ final class GroupSet {
     private final BitSet numbers = new BitSet();
     private List<GroupHost> groups = new ArrayList<>();
 
-    void add(GroupHost one) {
-        if (!numbers.get(one.id().number())) {
-            numbers.set(one.id().number());
-            groups.add(one);
+    void add(GroupHost host) {
+        if (!numbers.get(host.id().number())) {
+            numbers.set(host.id().number());
+            groups.add(host);
         }
     }
 

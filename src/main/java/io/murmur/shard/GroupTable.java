@@ -39,7 +39,7 @@ final class GroupTable {
     final Audits audits;
     final HostedCoordinator transactions;
 
-    private final ShardSupplies supplies;
+    private final ShardDependencies dependencies;
     private final GroupHost.Shared shared;
     private final Peers peers;
     private final Protocols protocols;
@@ -64,30 +64,30 @@ final class GroupTable {
     private boolean isTickDue;
     private long ticks;
 
-    /// Creates the table, with a caller for every group. [#startFound] starts the replicas.
+    /// Creates the table, with a caller for every group. [#startStoredReplicas] starts the replicas.
     ///
     /// @param start the start number of this process, see [Caller]
     /// @param isDamaged tests whether the rows are known to be corrupt
     GroupTable(
-            ShardSupplies supplies,
+            ShardDependencies dependencies,
             GroupHost.Shared shared,
             Protocols protocols,
             long start,
             BooleanSupplier isDamaged,
             CommitCounts counts) {
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.shared = shared;
         this.peers = shared.peers();
         this.protocols = protocols;
-        this.caller = new Caller(supplies.self(), start);
+        this.caller = new Caller(dependencies.self(), start);
         this.isDamaged = isDamaged;
         this.audits = new Audits(
                 peers,
                 shared.batch(),
                 group -> protocols.of(group).kind() == GroupProtocol.RAFT,
                 shared.thread().nanos());
-        this.transactions = new HostedCoordinator(supplies, shared, this, caller, counts);
-        this.replies = new ReplyRouter(supplies.clients(), transactions);
+        this.transactions = new HostedCoordinator(dependencies, shared, this, caller, counts);
+        this.replies = new ReplyRouter(dependencies.clients(), transactions);
         ticking.add(transactions);
         peers.replicas().forEach(this::updateCaller);
     }
@@ -98,8 +98,8 @@ final class GroupTable {
 
     /// Starts the replicas that were found on disk. It skips any group that was dropped while the files were being
     /// opened.
-    void startFound() {
-        SortedMap<GroupId, StoredGroup> found = shared.files().takeFound();
+    void startStoredReplicas() {
+        SortedMap<GroupId, StoredGroup> found = shared.files().takeStoredGroups();
         found.keySet().retainAll(peers.groups());
         found.forEach(this::start);
     }
@@ -157,7 +157,7 @@ final class GroupTable {
             called.put(
                     group,
                     new CalledGroup(
-                            group, replicas.voters(), fresh, peers, shared.batch(), replies, supplies.context()));
+                            group, replicas.voters(), fresh, peers, shared.batch(), replies, dependencies.context()));
         } else {
             known.follow(replicas.voters());
         }
@@ -166,10 +166,10 @@ final class GroupTable {
     /// Creates, updates or drops this node's replica of a group, as `replicas` requires.
     void updateReplica(GroupId group, Replicas replicas, boolean hasLostData) {
         GroupHost host = hosted.get(group);
-        if (!replicas.has(supplies.self())) {
+        if (!replicas.has(dependencies.self())) {
             dropReplica(group);
         } else if (host == null) {
-            shared.files().hosting().add(group, protocols.blank(group, supplies.self(), replicas, !hasLostData));
+            shared.files().hosting().add(group, protocols.blank(group, dependencies.self(), replicas, !hasLostData));
         } else {
             host.touch().follow(replicas);
         }
@@ -205,9 +205,9 @@ final class GroupTable {
     }
 
     /// Notifies all replicas of a recovery, including replicas that are created later.
-    void followRecovery(Consumer<HostedGroup> telling) {
-        recovery = telling;
-        hosted.values().forEach(host -> telling.accept(host.touch()));
+    void followRecovery(Consumer<HostedGroup> notification) {
+        recovery = notification;
+        hosted.values().forEach(host -> notification.accept(host.touch()));
     }
 
     // Messages and time.
@@ -233,9 +233,9 @@ final class GroupTable {
     void deliver(Arrivals.Addressed one) {
         switch (one.message()) {
             case GroupMessage.ToCaller reply -> {
-                CalledGroup asked = called.get(one.group());
-                if (asked != null) {
-                    asked.receive(one.from(), reply);
+                CalledGroup calledGroup = called.get(one.group());
+                if (calledGroup != null) {
+                    calledGroup.receive(one.from(), reply);
                 }
             }
             case GroupMessage.ToAuditor reply -> audits.receive(one.group(), one.from(), reply);
@@ -254,8 +254,8 @@ final class GroupTable {
     private void deliver(GroupHost host, NodeId from, Message message) {
         HostedGroup replica = host.touch();
         switch (message) {
-            case GroupMessage.AskDigests ask -> new AuditedReplica(shared.files(), host, isDamaged).answer(from, ask);
-            case GroupMessage.AskHeld ask -> new AuditedReplica(shared.files(), host, isDamaged).answer(from, ask);
+            case GroupMessage.AskDigests ask -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, ask);
+            case GroupMessage.AskHeld ask -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, ask);
             case Message other -> replica.receive(from, other);
         }
     }
@@ -313,9 +313,9 @@ final class GroupTable {
                 }
             }
         }
-        List<Ticking> some = List.copyOf(ticking);
+        List<Ticking> due = List.copyOf(ticking);
         ticking.clear();
-        for (Ticking one : some) {
+        for (Ticking one : due) {
             one.tick();
             if (one.needsTicks()) {
                 ticking.add(one);

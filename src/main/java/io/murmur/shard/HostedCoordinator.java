@@ -9,7 +9,7 @@ import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.GroupSettings;
 import io.murmur.consensus.group.Served;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
 import java.util.ArrayDeque;
@@ -30,20 +30,20 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
     /// The kind of the log records of commit decisions. See [GroupProtocol#kind].
     static final int KIND = 255;
 
-    private final ShardSupplies supplies;
+    private final ShardDependencies dependencies;
     private final GroupHost.Shared shared;
     private final GroupTable groups;
     private final Coordinator coordinator;
     private final ArrayDeque<Runnable> replies = new ArrayDeque<>();
 
     HostedCoordinator(
-            ShardSupplies supplies, GroupHost.Shared shared, GroupTable groups, Caller caller, CommitCounts counts) {
-        this.supplies = supplies;
+            ShardDependencies dependencies, GroupHost.Shared shared, GroupTable groups, Caller caller, CommitCounts counts) {
+        this.dependencies = dependencies;
         this.shared = shared;
         this.groups = groups;
         ShardSettings settings = shared.files().settings();
         var limits = new GroupSettings(
-                settings.changeBytesMax(), settings.runMillisMax(), Surroundings.ALONE, settings.safeguards());
+                settings.changeBytesMax(), settings.runMillisMax(), CommandEnvironment.STANDALONE, settings.safeguards());
         this.coordinator = new Coordinator(
                 caller,
                 shared.files().decisions(),
@@ -64,7 +64,7 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
     /// Passes the queued replies to the coordinator.
     ///
     /// @return whether any replies were queued
-    boolean proceed() {
+    boolean deliverReplies() {
         boolean hadAny = !replies.isEmpty();
         for (Runnable reply = replies.poll(); reply != null; reply = replies.poll()) {
             groups.keepTicking(this);
@@ -104,17 +104,17 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
 
     @Override
     public void answer(long id, Reply reply, Served served) {
-        supplies.clients().answered(id, reply, served);
+        dependencies.clients().answered(id, reply, served);
     }
 
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
-        supplies.clients().gaveUp(id, mayHaveRun);
+        dependencies.clients().gaveUp(id, mayHaveRun);
     }
 
     @Override
     public boolean isClientWaiting(long id) {
-        return supplies.clients().isAwaited(id);
+        return dependencies.clients().isAwaited(id);
     }
 
     @Override
@@ -140,7 +140,7 @@ final class HostedCoordinator implements CoordinatorHost, ShardClients, Ticking 
     }
 
     @Override
-    public Surroundings surroundingsOf(GroupId group) {
+    public CommandEnvironment surroundingsOf(GroupId group) {
         return shared.context().surroundingsOf(group);
     }
 

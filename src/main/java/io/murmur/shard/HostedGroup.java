@@ -91,17 +91,17 @@ public interface HostedGroup {
     boolean isSoleAndRestored(Replicas replicas);
 
     /// Starts a recovery, in which an operator has declared the data of all nodes lost except that of the nodes in
-    /// `left`.
-    void recover(Set<NodeId> left);
+    /// `survivors`.
+    void recover(Set<NodeId> survivors);
 
-    /// Notifies the replica that the recovery with the surviving nodes `left` has filled this node.
-    void recovered(Set<NodeId> left);
+    /// Notifies the replica that the recovery with the surviving nodes `survivors` has filled this node.
+    void recovered(Set<NodeId> survivors);
 
     // Reports for operators.
 
     /// Returns the replica's log position, condition and leader, which an audit compares with those of other
     /// replicas.
-    GroupMessage.Standing standing();
+    GroupMessage.ReplicaStatus standing();
 
     /// Returns the decoder that a report uses to read the replica's rows.
     default RowSummaries.Contents contents(Rows rows) {

@@ -1,7 +1,7 @@
 package io.murmur.shard;
 
 import io.murmur.consensus.group.GroupId;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +23,7 @@ final class Hosting {
     private final Executor background;
 
     /// The pending change for each group: the blank checkpoint of a new replica, or null to delete the replica.
-    private SortedMap<GroupId, StoredRows.@Nullable State> due = new TreeMap<>();
+    private SortedMap<GroupId, StoredRows.@Nullable State> pending = new TreeMap<>();
 
     /// The changes that are being written in the background.
     private SortedMap<GroupId, StoredRows.@Nullable State> writing = new TreeMap<>();
@@ -37,9 +37,9 @@ final class Hosting {
 
     /// Schedules the creation of a replica that the shard does not have.
     void add(GroupId group, StoredRows.State blank) {
-        boolean isOnItsWay = due.containsKey(group) ? due.get(group) != null : writing.get(group) != null;
-        if (!isOnItsWay) {
-            due.put(group, blank);
+        boolean isScheduled = pending.containsKey(group) ? pending.get(group) != null : writing.get(group) != null;
+        if (!isScheduled) {
+            pending.put(group, blank);
         }
     }
 
@@ -47,35 +47,35 @@ final class Hosting {
     ///
     /// @param hasRows whether the shard has had a running replica of the group until now
     void drop(GroupId group, boolean hasRows) {
-        if (hasRows || due.get(group) != null || writing.get(group) != null) {
-            due.put(group, null);
+        if (hasRows || pending.get(group) != null || writing.get(group) != null) {
+            pending.put(group, null);
         }
     }
 
     /// Starts writing the pending changes, if there are any. Must be called only when all records that the replicas
     /// have written are in the log.
     void write(StoredRows stored, long nextRecord) {
-        if (due.isEmpty() || !writing.isEmpty() || files.room() == Room.NONE || !files.uses(stored)) {
+        if (pending.isEmpty() || !writing.isEmpty() || files.room() == FreeSpace.NONE || !files.uses(stored)) {
             return;
         }
-        SortedMap<GroupId, StoredRows.@Nullable State> states = due;
+        SortedMap<GroupId, StoredRows.@Nullable State> states = pending;
         writing = states;
-        due = new TreeMap<>();
+        pending = new TreeMap<>();
         background.execute(() -> {
             try {
                 stored.reset(states, nextRecord);
-                thread.runLater(() -> written(stored, states));
+                thread.runLater(() -> onWritten(stored, states));
             } catch (IOException | UncheckedIOException failed) {
                 thread.runLater(() -> thread.interrupted(String.valueOf(failed.getMessage()), failed));
             }
         });
     }
 
-    private void written(StoredRows stored, SortedMap<GroupId, StoredRows.@Nullable State> states) {
+    private void onWritten(StoredRows stored, SortedMap<GroupId, StoredRows.@Nullable State> states) {
         if (files.uses(stored)) {
             writing = new TreeMap<>();
             states.forEach((group, blank) -> {
-                if (blank != null && !due.containsKey(group)) {
+                if (blank != null && !pending.containsKey(group)) {
                     owner.created(group, blank);
                 }
             });

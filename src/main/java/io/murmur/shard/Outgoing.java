@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// [protocol][GroupProtocol#kind], or 1 for a [GroupMessage].
 final class Outgoing {
 
-    private static final int OF_GROUP = 1;
+    private static final int GROUP_MESSAGE_KIND = 1;
     /// A frame above this size is sent before another message is added. A much longer frame would first have to be
     /// offered to the other node as a large transfer, and later frames would overtake it.
     private static final int FRAME_BYTES = 64 << 10;
@@ -35,7 +35,7 @@ final class Outgoing {
     }
 
     void add(NodeId to, GroupId group, GroupMessage message) {
-        GroupFormat.write(message, begin(to, group, OF_GROUP));
+        GroupFormat.write(message, begin(to, group, GROUP_MESSAGE_KIND));
     }
 
     void add(NodeId to, GroupId group, Message message, GroupProtocol protocol) {
@@ -67,7 +67,7 @@ final class Outgoing {
             int kind = in.u8();
             receiver.receive(
                     group,
-                    kind == OF_GROUP
+                    kind == GROUP_MESSAGE_KIND
                             ? GroupFormat.read(in)
                             : protocols.ofKind(kind).read(in));
         }

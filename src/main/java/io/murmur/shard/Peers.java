@@ -21,20 +21,20 @@ final class Peers implements ShardView {
     final DiskStates disks;
     final BusyNodes busy;
 
-    private final ShardSupplies supplies;
+    private final ShardDependencies dependencies;
     private final ShardThread thread;
     private final long beganNanos;
     private final Map<NodeId, Long> heard = new TreeMap<>();
     private SortedMap<GroupId, Replicas> groups;
 
-    Peers(ShardSupplies supplies, ShardThread thread) {
-        this.supplies = supplies;
+    Peers(ShardDependencies dependencies, ShardThread thread) {
+        this.dependencies = dependencies;
         this.thread = thread;
-        this.groups = supplies.groups();
+        this.groups = dependencies.groups();
         this.beganNanos = thread.nanos();
-        this.links = new Detours(supplies.self(), nodes(), supplies.links());
-        this.disks = new DiskStates(supplies.self(), this::nodes, links);
-        this.busy = new BusyNodes(supplies.self(), this::nodes, links, thread.now());
+        this.links = new Detours(dependencies.self(), nodes(), dependencies.links());
+        this.disks = new DiskStates(dependencies.self(), this::nodes, links);
+        this.busy = new BusyNodes(dependencies.self(), this::nodes, links, thread.now());
     }
 
     /// Applies a new partition map.
@@ -49,7 +49,7 @@ final class Peers implements ShardView {
     }
 
     @Override
-    public long heardNanos(NodeId node) {
+    public long lastHeardNanos(NodeId node) {
         return heard.getOrDefault(node, beganNanos);
     }
 
@@ -64,14 +64,14 @@ final class Peers implements ShardView {
 
     /// Returns all nodes of the cluster.
     Set<NodeId> nodes() {
-        Set<NodeId> nodes = new TreeSet<>(supplies.context().nodes());
+        Set<NodeId> nodes = new TreeSet<>(dependencies.context().nodes());
         groups.values().forEach(one -> nodes.addAll(one.all()));
         return nodes;
     }
 
     @Override
     public NodeId self() {
-        return supplies.self();
+        return dependencies.self();
     }
 
     @Override
@@ -112,7 +112,7 @@ final class Peers implements ShardView {
 
     @Override
     public boolean isBusy(NodeId node) {
-        return busy.delays(node);
+        return busy.isDelayed(node);
     }
 
     @Override
@@ -129,7 +129,7 @@ final class Peers implements ShardView {
     }
 
     @Override
-    public boolean lacksRoom(GroupId group) {
-        return disks.lacksRoom(votersOf(group), false);
+    public boolean lacksDiskSpace(GroupId group) {
+        return disks.lacksDiskSpace(votersOf(group), false);
     }
 }

@@ -30,12 +30,12 @@ record Protocols(List<GroupProtocol> all) {
 
     /// Returns the names of the protocols of the given groups, such as "raft and paxos". If there are no groups, it
     /// returns the name of the first protocol.
-    String wordsOf(Set<GroupId> groups) {
-        List<String> words = all.stream()
+    String namesOf(Set<GroupId> groups) {
+        List<String> names = all.stream()
                 .filter(protocol -> groups.stream().anyMatch(protocol::runs))
-                .map(GroupProtocol::word)
+                .map(GroupProtocol::name)
                 .toList();
-        return words.isEmpty() ? all.getFirst().word() : String.join(" and ", words);
+        return names.isEmpty() ? all.getFirst().name() : String.join(" and ", names);
     }
 
     /// Returns the protocol whose messages have the given kind.

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class RecentRows implements Rows {
 
     /// If a search finds at least this number of expired rows, the next search follows soon.
-    private static final int MANY_ENDED = 50;
+    private static final int MANY_EXPIRED = 50;
 
     /// The age at which an expired field is overdue. It is longer than the interval between two regular searches.
     private static final long OVERDUE_MILLIS = 1_500;
@@ -57,10 +57,10 @@ final class RecentRows implements Rows {
     /// that checkpoint.
     private int checkpoints;
     /// A lower bound for the expiry times of all rows.
-    private ExpiryMark quietUntil = ExpiryMark.at(0);
+    private ExpiryMark earliestExpiry = ExpiryMark.at(0);
 
-    private boolean hasManyEnded;
-    /// The keys that were deleted since [#endedBy] last found expired keys, or null if it found none. The next call
+    private boolean hasManyExpired;
+    /// The keys that were deleted since [#expiredBy] last found expired keys, or null if it found none. The next call
     /// drops their entries from the expiry index without reading RocksDB.
     private @Nullable Set<Key> deletedSinceExpiry;
 
@@ -124,14 +124,14 @@ final class RecentRows implements Rows {
     }
 
     /// A read that runs on a thread that may wait for the disk. The read of a single key only fills RocksDB's cache.
-    final class Reading implements Runnable {
+    final class BackgroundRead implements Runnable {
 
         private final WantedRows wanted;
         private final int checkpointsBefore = checkpoints;
         /// The rows that were read. It is null before the read and after a failed read.
         private volatile @Nullable List<KeyedRow> found;
 
-        private Reading(WantedRows wanted) {
+        private BackgroundRead(WantedRows wanted) {
             this.wanted = wanted;
         }
 
@@ -146,8 +146,8 @@ final class RecentRows implements Rows {
         stored.load(group, WantedRows.of(key));
     }
 
-    Reading read(WantedRows wanted) {
-        return new Reading(wanted);
+    BackgroundRead read(WantedRows wanted) {
+        return new BackgroundRead(wanted);
     }
 
     /// Stores the result of a background read.
@@ -155,7 +155,7 @@ final class RecentRows implements Rows {
     /// If the read of a page has failed, this method reads the page again, so that the failure is thrown on the
     /// shard's thread. A failed page must not be treated as empty: an empty page marks the end of the rows, so
     /// another replica would delete its remaining rows.
-    void loaded(Reading reading) {
+    void loaded(BackgroundRead reading) {
         WantedRows wanted = reading.wanted;
         if (!wanted.isPage()) {
             loadedKeys.add(wanted.key());
@@ -197,7 +197,7 @@ final class RecentRows implements Rows {
         if (deletedSinceExpiry != null) {
             deletedSinceExpiry.remove(key);
         }
-        quietUntil = quietUntil.including(row.item().dueAt());
+        earliestExpiry = earliestExpiry.including(row.item().dueAt());
     }
 
     @Override
@@ -210,13 +210,13 @@ final class RecentRows implements Rows {
     }
 
     @Override
-    public List<Key> endedBy(long wallMillis, int limit) {
-        List<Key> ended = new ArrayList<>();
-        hasManyEnded = false;
+    public List<Key> expiredBy(long wallMillis, int limit) {
+        List<Key> expired = new ArrayList<>();
+        hasManyExpired = false;
         Set<Key> deleted = deletedSinceExpiry == null ? Set.of() : deletedSinceExpiry;
         deletedSinceExpiry = null;
-        if (wallMillis < quietUntil.millis()) {
-            return ended;
+        if (wallMillis < earliestExpiry.millis()) {
+            return expired;
         }
         long next = Item.NEVER;
         for (ChangedRows recent : List.of(changed, writing)) {
@@ -225,61 +225,61 @@ final class RecentRows implements Rows {
                 long end = row == null ? Item.NEVER : row.item().dueAt();
                 next = Math.min(next, end);
                 // A row that the checkpoint is writing may have been deleted since.
-                if (end <= wallMillis && ended.size() < limit && Objects.equals(row, recent(one.getKey()))) {
-                    ended.add(one.getKey());
+                if (end <= wallMillis && expired.size() < limit && Objects.equals(row, recent(one.getKey()))) {
+                    expired.add(one.getKey());
                 }
             }
         }
-        StoredRows.Ended found = stored.endedBy(
+        StoredRows.ExpiredKeys found = stored.expiredBy(
                 group,
-                quietUntil,
+                earliestExpiry,
                 wallMillis,
-                Math.max(1, limit - ended.size()),
-                (key, end) -> deleted.contains(key) ? StoredRows.End.GONE : judge(key, end, limit > 1));
-        deletedSinceExpiry = ended.isEmpty() && found.keys().isEmpty() ? null : new HashSet<>();
-        ended.addAll(found.keys());
-        quietUntil = found.next().including(next);
-        hasManyEnded = ended.size() >= MANY_ENDED
+                Math.max(1, limit - expired.size()),
+                (key, end) -> deleted.contains(key) ? StoredRows.ExpiryStatus.GONE : classify(key, end, limit > 1));
+        deletedSinceExpiry = expired.isEmpty() && found.keys().isEmpty() ? null : new HashSet<>();
+        expired.addAll(found.keys());
+        earliestExpiry = found.next().including(next);
+        hasManyExpired = expired.size() >= MANY_EXPIRED
                 || found.hasMore()
-                || (limit > 1 && hasOverdueFields(ended, wallMillis - OVERDUE_MILLIS));
-        return ended;
+                || (limit > 1 && hasOverdueFields(expired, wallMillis - OVERDUE_MILLIS));
+        return expired;
     }
 
     /// Returns whether any of the rows has a field that expired before `overdueMillis`. One search removes only a
     /// limited number of fields, so fields that earlier searches have left indicate a mass expiry.
-    private boolean hasOverdueFields(List<Key> ended, long overdueMillis) {
-        return quietUntil.millis() <= overdueMillis
-                && ended.stream()
+    private boolean hasOverdueFields(List<Key> expired, long overdueMillis) {
+        return earliestExpiry.millis() <= overdueMillis
+                && expired.stream()
                         .map(this::find)
                         .anyMatch(row -> row != null && row.item().fields().first() <= overdueMillis);
     }
 
     /// Returns a time before which no row expires.
     long nextExpiryMillis() {
-        return quietUntil.millis();
+        return earliestExpiry.millis();
     }
 
-    /// Returns whether the last call of [#endedBy] has probably left some expired rows.
-    boolean hasManyEnded() {
-        return hasManyEnded;
+    /// Returns whether the last call of [#expiredBy] has probably left some expired rows.
+    boolean hasManyExpired() {
+        return hasManyExpired;
     }
 
     /// Checks an entry of the expiry index against the current row of its key.
     ///
     /// @param willBeDeleted false on a follower, which only checks whether any key has expired
-    private StoredRows.End judge(Key key, long end, boolean willBeDeleted) {
+    private StoredRows.ExpiryStatus classify(Key key, long end, boolean willBeDeleted) {
         Row row = find(key);
         if (row == null || row.item().dueAt() != end) {
-            return StoredRows.End.GONE;
+            return StoredRows.ExpiryStatus.GONE;
         }
         if (isRecent(key)) {
-            return StoredRows.End.CHANGING;
+            return StoredRows.ExpiryStatus.CHANGING;
         }
         if (willBeDeleted) {
             // Cache the row, because the leader reads it again when it deletes the key.
             cache.add(group, key, row);
         }
-        return StoredRows.End.DUE;
+        return StoredRows.ExpiryStatus.DUE;
     }
 
     @Override
@@ -306,9 +306,9 @@ final class RecentRows implements Rows {
             List<KeyedRow> page = storedRows.apply(wanted);
             Key end = page.isEmpty() ? null : page.getLast().key();
             page.forEach(one -> found.put(one.key(), one.row()));
-            lay(writing.sorted(), wanted, end, found);
-            lay(changed.sorted(), wanted, end, found);
-            wanted = end == null ? null : wanted.behind(end);
+            overlay(writing.sorted(), wanted, end, found);
+            overlay(changed.sorted(), wanted, end, found);
+            wanted = end == null ? null : wanted.startingAfter(end);
         }
         return first(found, first.limit());
     }
@@ -343,11 +343,11 @@ final class RecentRows implements Rows {
     }
 
     /// Applies the in-memory changes up to the key `end` to a page of stored rows.
-    private static void lay(
+    private static void overlay(
             NavigableMap<Key, @Nullable Row> changes, WantedRows page, @Nullable Key end, Map<Key, Row> rows) {
         Key from = page.key();
-        NavigableMap<Key, @Nullable Row> behind = from == null ? changes : changes.tailMap(from, false);
-        (end == null ? behind : behind.headMap(end, true)).forEach((key, row) -> {
+        NavigableMap<Key, @Nullable Row> tail = from == null ? changes : changes.tailMap(from, false);
+        (end == null ? tail : tail.headMap(end, true)).forEach((key, row) -> {
             if (row == null) {
                 rows.remove(key);
             } else if (key.isIn(page.databases())) {

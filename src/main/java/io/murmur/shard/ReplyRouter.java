@@ -27,6 +27,6 @@ record ReplyRouter(ShardClients clients, ShardClients transactions) implements S
     }
 
     private ShardClients senderOf(long id) {
-        return Coordinator.hasSent(id) ? transactions : clients;
+        return Coordinator.isOwnRequest(id) ? transactions : clients;
     }
 }

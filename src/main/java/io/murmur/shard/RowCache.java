@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class RowCache {
 
     private static final int ENTRY_BYTES_MAX = 2 << 10;
-    private static final int PLACES_PER_KEY = 8;
+    private static final int SLOTS_PER_KEY = 8;
     /// The index has one slot for this number of bytes in the ring buffer.
-    private static final int BYTES_PER_PLACE = 64;
+    private static final int BYTES_PER_SLOT = 64;
     /// The bits of a slot that hold the position of its entry, which is the number of bytes written before that
     /// entry. The bits above them hold the highest bits of the key's hash.
     private static final long POSITION_MASK = (1L << 48) - 1;
@@ -35,7 +35,7 @@ final class RowCache {
     private BytesReader found = new BytesReader(copy);
     /// The ring buffer. It and the index get their full size only when the first row is cached.
     private ByteBuffer ring = ByteBuffer.allocate(0);
-    private long[] places = new long[PLACES_PER_KEY];
+    private long[] slots = new long[SLOTS_PER_KEY];
     /// The position at which the next entry is written. It starts above the capacity, so that a slot with the value 0
     /// counts as overwritten.
     private long written;
@@ -46,34 +46,34 @@ final class RowCache {
     }
 
     /// Returns the first of the slots that a key can be in.
-    private int placeOf(GroupId group, Key key) {
-        return PLACES_PER_KEY * Math.floorMod((int) key.hash() + group.number(), places.length / PLACES_PER_KEY);
+    private int firstSlotOf(GroupId group, Key key) {
+        return SLOTS_PER_KEY * Math.floorMod((int) key.hash() + group.number(), slots.length / SLOTS_PER_KEY);
     }
 
-    private boolean mayHold(int place, Key key) {
-        return ((places[place] ^ key.hash()) & ~POSITION_MASK) == 0 && positionAt(place) + capacity >= written;
+    private boolean mayHold(int slot, Key key) {
+        return ((slots[slot] ^ key.hash()) & ~POSITION_MASK) == 0 && positionAt(slot) + capacity >= written;
     }
 
-    private long positionAt(int place) {
-        return places[place] & POSITION_MASK;
+    private long positionAt(int slot) {
+        return slots[slot] & POSITION_MASK;
     }
 
-    private int offsetAt(int place) {
-        return (int) (positionAt(place) % capacity);
+    private int offsetAt(int slot) {
+        return (int) (positionAt(slot) % capacity);
     }
 
     /// Returns the slot of a key, or -1 if the key is not cached. After a hit, [#found] is positioned at the key's
     /// row.
     private int search(GroupId group, Key key) {
-        int first = placeOf(group, key);
-        for (int place = first; place < first + PLACES_PER_KEY; place++) {
-            if (mayHold(place, key)) {
-                int at = offsetAt(place);
+        int first = firstSlotOf(group, key);
+        for (int slot = first; slot < first + SLOTS_PER_KEY; slot++) {
+            if (mayHold(slot, key)) {
+                int at = offsetAt(slot);
                 int length = ring.getShort(at);
                 ring.get(at + Short.BYTES, copy, 0, length);
                 found = new BytesReader(copy, 0, length);
                 if (found.varint() == group.number() && Arrays.equals(found.bytes(), key.bytes())) {
-                    return place;
+                    return slot;
                 }
             }
         }
@@ -91,30 +91,30 @@ final class RowCache {
 
     /// Removes all rows.
     void clear() {
-        Arrays.fill(places, 0);
+        Arrays.fill(slots, 0);
     }
 
     /// Caches the current row of a key, unless the row is large.
     void add(GroupId group, Key key, Row row) {
-        keep(search(group, key), group, key, row);
+        store(search(group, key), group, key, row);
     }
 
     /// Updates the row of a key, if the key is cached. A row that was read recently will probably be read again.
     ///
     /// @param row the new row, or null if the row was deleted
     void replace(GroupId group, Key key, @Nullable Row row) {
-        int place = search(group, key);
-        if (place >= 0 && row != null) {
-            keep(place, group, key, row);
-        } else if (place >= 0) {
-            places[place] = 0;
+        int slot = search(group, key);
+        if (slot >= 0 && row != null) {
+            store(slot, group, key, row);
+        } else if (slot >= 0) {
+            slots[slot] = 0;
         }
     }
 
     /// Stores a row, or only removes the old row if the new row is too large.
     ///
-    /// @param place the slot of the key's old row, or -1 if there is none
-    private void keep(int place, GroupId group, Key key, Row row) {
+    /// @param slot the slot of the key's old row, or -1 if there is none
+    private void store(int slot, GroupId group, Key key, Row row) {
         // The weight of an item includes enough overhead for the other fields of the entry.
         boolean fits = key.length() + row.item().weight() <= ENTRY_BYTES_MAX;
         if (fits) {
@@ -124,13 +124,13 @@ final class RowCache {
                             .bytes(key.bytes())
                             .varint(row.index()));
         }
-        if (fits && place >= 0 && entry.size() <= ring.getShort(offsetAt(place))) {
+        if (fits && slot >= 0 && entry.size() <= ring.getShort(offsetAt(slot))) {
             // Overwrite in place, so that a frequently changed row does not push other rows out of the buffer.
-            ring.put(offsetAt(place) + Short.BYTES, entry.buffer(), 0, entry.size());
+            ring.put(offsetAt(slot) + Short.BYTES, entry.buffer(), 0, entry.size());
             return;
         }
-        if (place >= 0) {
-            places[place] = 0;
+        if (slot >= 0) {
+            slots[slot] = 0;
         }
         if (fits) {
             append(group, key);
@@ -140,19 +140,19 @@ final class RowCache {
     private void append(GroupId group, Key key) {
         if (ring.capacity() == 0) {
             ring = ByteBuffer.allocateDirect(capacity);
-            places = new long[capacity / BYTES_PER_PLACE];
+            slots = new long[capacity / BYTES_PER_SLOT];
         }
         int length = Short.BYTES + entry.size();
         long left = capacity - written % capacity;
         written += left < length ? left : 0;
         int at = (int) (written % capacity);
         ring.putShort(at, (short) entry.size()).put(at + Short.BYTES, entry.buffer(), 0, entry.size());
-        int first = placeOf(group, key);
+        int first = firstSlotOf(group, key);
         int oldest = first;
-        for (int place = first + 1; place < first + PLACES_PER_KEY; place++) {
-            oldest = positionAt(place) < positionAt(oldest) ? place : oldest;
+        for (int slot = first + 1; slot < first + SLOTS_PER_KEY; slot++) {
+            oldest = positionAt(slot) < positionAt(oldest) ? slot : oldest;
         }
-        places[oldest] = (key.hash() & ~POSITION_MASK) | written;
+        slots[oldest] = (key.hash() & ~POSITION_MASK) | written;
         written += length;
     }
 }

@@ -16,7 +16,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.resp.Request;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.storage.rows.StoredRows;
@@ -49,7 +49,7 @@ public final class Shard implements AutoCloseable {
     final Peers peers;
     final DiskWatch disk;
 
-    private final ShardSupplies supplies;
+    private final ShardDependencies dependencies;
     private final ShardThread thread;
     private final Protocols protocols;
     private final Batch batch;
@@ -66,20 +66,20 @@ public final class Shard implements AutoCloseable {
     /// thread.
     ///
     /// @throws IOException if the log or the rows cannot be read, or if data is missing from them
-    public Shard(ShardDisk place, ShardSettings settings, ShardSupplies supplies) throws IOException {
-        Connections connections = new Connections();
-        this.supplies = supplies;
-        this.thread = new ShardThread(supplies, connections);
-        this.peers = new Peers(supplies, thread);
-        this.protocols = new Protocols(supplies.protocols().apply(peers));
+    public Shard(ShardDisk shardDisk, ShardSettings settings, ShardDependencies dependencies) throws IOException {
+        Callbacks callbacks = new Callbacks();
+        this.dependencies = dependencies;
+        this.thread = new ShardThread(dependencies, callbacks);
+        this.peers = new Peers(dependencies, thread);
+        this.protocols = new Protocols(dependencies.protocols().apply(peers));
         this.batch = new Batch(thread, peers, settings.log());
-        this.files = new ShardFiles(place, settings, supplies, thread, peers, batch, protocols, connections);
+        this.files = new ShardFiles(shardDisk, settings, dependencies, thread, peers, batch, protocols, callbacks);
         // Leaders remember the commands of earlier processes, so the start number must grow. It is at least the wall
         // time, because a disk that was lost or rolled back has forgotten the earlier start numbers.
         this.start = files.stored().nextStart(thread.now().wallMillis());
         peers.links.begin(start);
         this.disk = new DiskWatch(
-                supplies.loop(),
+                dependencies.loop(),
                 peers,
                 files,
                 () -> new DamageRepair(thread, peers, files, this::audit, this::replaceFiles));
@@ -88,14 +88,14 @@ public final class Shard implements AutoCloseable {
                 peers,
                 batch,
                 files,
-                supplies.context(),
-                new Engine(settings.valueBytesMax(), supplies.context().extension(), settings.safeguards()),
+                dependencies.context(),
+                new Engine(settings.valueBytesMax(), dependencies.context().extension(), settings.safeguards()),
                 new Budget(settings.copyBytesPerSecond()),
-                new SplittableRandom(start ^ supplies.self().bits() ^ thread.nanos()));
-        this.groups = new GroupTable(supplies, shared, protocols, start, disk::isDamaged, commitCounts);
-        this.batches = new BatchLoop(supplies.loop(), thread, peers, batch, files, groups);
+                new SplittableRandom(start ^ dependencies.self().bits() ^ thread.nanos()));
+        this.groups = new GroupTable(dependencies, shared, protocols, start, disk::isDamaged, commitCounts);
+        this.batches = new BatchLoop(dependencies.loop(), thread, peers, batch, files, groups);
         this.afterStart = new CatchUp(peers, groups.hosted(), this::refreshStatistics);
-        groups.startFound();
+        groups.startStoredReplicas();
         thread.runLater(() -> startTimers(settings.checkpointMillis()));
     }
 
@@ -133,7 +133,7 @@ public final class Shard implements AutoCloseable {
     /// several groups goes to the transaction coordinator instead.
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
         if (request.operation() instanceof CrossGroup across) {
-            if (across.groups().stream().allMatch(one -> admits(one, request))) {
+            if (across.groups().stream().allMatch(participant -> admits(participant, request))) {
                 thread.run(() -> groups.transactions.touch().submit(request, across, timeoutMillis));
             }
         } else if (admits(group, request)) {
@@ -147,10 +147,10 @@ public final class Shard implements AutoCloseable {
         // The group is missing if its namespace has changed its protocol since the command was read.
         CalledGroup called = groups.called(group);
         if (called != null && disk.refuses(request.operation(), called.voters())) {
-            supplies.clients().answered(request.id(), ShardClients.DISK_FULL, new Served(supplies.self(), 0));
+            dependencies.clients().answered(request.id(), ShardClients.DISK_FULL, new Served(dependencies.self(), 0));
             return false;
         } else if (called == null || !peers.reachesMajority(called.voters())) {
-            supplies.clients().gaveUp(request.id(), false);
+            dependencies.clients().gaveUp(request.id(), false);
             return false;
         }
         return true;
@@ -206,7 +206,7 @@ public final class Shard implements AutoCloseable {
         thread.run(() -> {
             files.follow(changed);
             groups.follow(next, hasLostData);
-            afterStart.noteVoters();
+            afterStart.checkVoters();
         });
     }
 
@@ -224,7 +224,7 @@ public final class Shard implements AutoCloseable {
 
     /// Makes the replicas ask for what they have missed while the node was down. See [CatchUp].
     public void catchUpAfterStart() {
-        afterStart.noteVoters();
+        afterStart.checkVoters();
         if (files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG)) {
             afterStart.begin();
         }
@@ -236,14 +236,14 @@ public final class Shard implements AutoCloseable {
     }
 
     /// Starts a recovery, in which an operator has declared the data of all nodes lost except that of the nodes in
-    /// `left`.
-    public void recover(Set<NodeId> left) {
-        thread.run(() -> groups.followRecovery(group -> group.recover(left)));
+    /// `survivors`.
+    public void recover(Set<NodeId> survivors) {
+        thread.run(() -> groups.followRecovery(group -> group.recover(survivors)));
     }
 
-    /// Notifies the replicas that the recovery with the surviving nodes `left` has filled this node.
-    public void recovered(Set<NodeId> left) {
-        thread.run(() -> groups.followRecovery(group -> group.recovered(left)));
+    /// Notifies the replicas that the recovery with the surviving nodes `survivors` has filled this node.
+    public void recovered(Set<NodeId> survivors) {
+        thread.run(() -> groups.followRecovery(group -> group.recovered(survivors)));
     }
 
     /// Lets each replica serve that was restored from a backup and is the only replica of its group. This is safe
@@ -251,7 +251,7 @@ public final class Shard implements AutoCloseable {
     public void recoverSoleReplicas() {
         thread.run(() -> groups.hosted().values().stream()
                 .filter(host -> host.group().isSoleAndRestored(peers.replicasOf(host.id())))
-                .forEach(host -> host.touch().recover(Set.of(supplies.self()))));
+                .forEach(host -> host.touch().recover(Set.of(dependencies.self()))));
     }
 
     // The disk.
@@ -259,9 +259,9 @@ public final class Shard implements AutoCloseable {
     /// Starts checking the rows for corruption, and watching the free disk space.
     ///
     /// @param isWrite tests whether a command is a write, which is rejected while the disks are full
-    public void watchDisk(RowScrub scrub, Supplier<Room> room, Predicate<Request> isWrite) {
+    public void watchDisk(RowScrub scrub, Supplier<FreeSpace> room, Predicate<Request> isWrite) {
         thread.run(() -> {
-            files.watchRoom(room);
+            files.watchFreeSpace(room);
             disk.begin(scrub, isWrite);
         });
     }
@@ -293,14 +293,14 @@ public final class Shard implements AutoCloseable {
     }
 
     /// Returns whether message handling is paused until the disk has caught up.
-    public boolean isWaitingForRoom() {
-        return batches.isWaitingForRoom();
+    public boolean isWaitingForDisk() {
+        return batches.isWaitingForDisk();
     }
 
     /// Starts an audit, which compares replicas or asks them about a key.
-    public void audit(Consumer<Audits> order) {
+    public void audit(Consumer<Audits> starter) {
         thread.run(() -> {
-            order.accept(groups.audits);
+            starter.accept(groups.audits);
             groups.keepTicking(groups.audits);
         });
     }
@@ -319,12 +319,12 @@ public final class Shard implements AutoCloseable {
     private void replaceFiles() {
         stopReplicas();
         files.replace(start, () -> {
-            groups.startFound();
+            groups.startStoredReplicas();
             groups.transactions.touch().continueWith(files.decisions());
             // The partition map may have changed while the files were being replaced.
             peers.replicas().forEach((group, replicas) -> groups.updateReplica(group, replicas, true));
-            afterStart.noteVoters();
-            disk.replaced();
+            afterStart.checkVoters();
+            disk.onFilesReplaced();
         });
     }
 
@@ -341,7 +341,7 @@ public final class Shard implements AutoCloseable {
     }
 
     /// The callbacks through which the parts that are created first reach the parts that are created later.
-    private final class Connections implements ShardThread.Listener, ShardFiles.Owner {
+    private final class Callbacks implements ShardThread.Listener, ShardFiles.Owner {
 
         @Override
         public void timeRead(Now now) {
@@ -360,10 +360,10 @@ public final class Shard implements AutoCloseable {
             String damage = RowFiles.damageIn(cause);
             if (damage == null) {
                 thread.fail(message);
-            } else if (disk.found(damage).isPossible()) {
+            } else if (disk.reportDamage(damage).isPossible()) {
                 stopReplicas();
             } else {
-                thread.fail("rows of " + files.protocolWords()
+                thread.fail("rows of " + files.protocolNames()
                         + " namespaces are corrupt, and too few other replicas exist to repair them. Restore a backup: "
                         + damage);
             }
@@ -381,7 +381,7 @@ public final class Shard implements AutoCloseable {
 
         @Override
         public void damaged(String damage) {
-            disk.found(damage);
+            disk.reportDamage(damage);
         }
     }
 }

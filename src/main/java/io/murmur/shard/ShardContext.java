@@ -3,7 +3,7 @@ package io.murmur.shard;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
@@ -14,7 +14,7 @@ public interface ShardContext {
     Engine.Extension extension();
 
     /// Returns the environment in which the commands of a group run.
-    Surroundings surroundingsOf(GroupId group);
+    CommandEnvironment surroundingsOf(GroupId group);
 
     /// Returns all nodes of the cluster. Published messages go to all of them, because any node may have subscribers.
     List<NodeId> nodes();

@@ -6,7 +6,7 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.log.Log;
 import io.murmur.log.LogSettings;
 import io.murmur.machine.Invariant;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class ShardFiles {
     }
 
     private final ShardDisk disk;
-    private final ShardSupplies supplies;
+    private final ShardDependencies dependencies;
     private final ShardThread thread;
     private final Peers peers;
     private final Batch batch;
@@ -46,7 +46,7 @@ final class ShardFiles {
     private final Owner owner;
     private final LogProgress progress;
     private ShardSettings settings;
-    private Supplier<Room> room = () -> Room.ENOUGH;
+    private Supplier<FreeSpace> room = () -> FreeSpace.ENOUGH;
 
     /// The open files. The future is incomplete while corrupt files are being replaced.
     private CompletableFuture<StoredShard> opened;
@@ -73,7 +73,7 @@ final class ShardFiles {
     ShardFiles(
             ShardDisk disk,
             ShardSettings settings,
-            ShardSupplies supplies,
+            ShardDependencies dependencies,
             ShardThread thread,
             Peers peers,
             Batch batch,
@@ -82,21 +82,21 @@ final class ShardFiles {
             throws IOException {
         this.disk = disk;
         this.settings = settings;
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.thread = thread;
         this.peers = peers;
         this.batch = batch;
         this.protocols = protocols;
         this.owner = owner;
-        StoredShard found = open(settings, peers.replicas(), supplies.disk());
+        StoredShard found = open(settings, peers.replicas(), dependencies.disk());
         this.opened = CompletableFuture.completedFuture(found);
         this.progress = new LogProgress(found.rows, found.log);
         use(found);
     }
 
-    private StoredShard open(ShardSettings with, SortedMap<GroupId, Replicas> groups, NodeDisk whose)
+    private StoredShard open(ShardSettings shardSettings, SortedMap<GroupId, Replicas> groups, NodeDisk nodeDisk)
             throws IOException {
-        return new StoredShard(disk, with, protocols, supplies.self(), groups, whose, new Log.Listener() {
+        return new StoredShard(disk, shardSettings, protocols, dependencies.self(), groups, nodeDisk, new Log.Listener() {
             @Override
             public void synced(long number) {
                 noteSynced(number);
@@ -115,14 +115,14 @@ final class ShardFiles {
         decisions = found.decisions;
         cache = new RowCache(settings.rowCacheBytes());
         progress.continueIn(stored, log);
-        checkpointer = new Checkpointer(thread, this, batch, owner, supplies.background());
-        statistics = new ShardStatistics(stored, this::readAside, thread::nanos);
-        hosting = new Hosting(thread, this, owner, supplies.background());
+        checkpointer = new Checkpointer(thread, this, batch, owner, dependencies.background());
+        statistics = new ShardStatistics(stored, this::readInBackground, thread::nanos);
+        hosting = new Hosting(thread, this, owner, dependencies.background());
         isInUse = true;
     }
 
     /// Returns the replicas that were found in the files, and drops this object's references to them.
-    SortedMap<GroupId, StoredGroup> takeFound() {
+    SortedMap<GroupId, StoredGroup> takeStoredGroups() {
         SortedMap<GroupId, StoredGroup> found = opened.join().groups;
         SortedMap<GroupId, StoredGroup> taken = new TreeMap<>(found);
         found.clear();
@@ -185,28 +185,28 @@ final class ShardFiles {
 
     // Disk space.
 
-    void watchRoom(Supplier<Room> left) {
-        room = left;
+    void watchFreeSpace(Supplier<FreeSpace> freeSpace) {
+        room = freeSpace;
     }
 
-    Room room() {
+    FreeSpace room() {
         return room.get();
     }
 
     /// Returns whether the log has space for a record, and the checkpoints are keeping up with the changes.
-    boolean hasRoom() {
+    boolean canAppend() {
         return log.hasRoom() && !checkpointer.isFull();
     }
 
     /// Returns whether a replica may start a write of its own accord, for example to delete expired keys.
     boolean mayWrite() {
-        return peers.takesPart() && log.hasRoom() && batch.isShort();
+        return peers.takesPart() && log.hasRoom() && batch.hasRecordSpace();
     }
 
     /// Returns whether the disk has space for a second copy of the rows and for a new log.
-    boolean hasRoomForCopy() {
-        LogSettings ofLog = settings.log();
-        return room() == Room.ENOUGH && ofLog.hasRoomFor().test(stored.fileBytes() + 2 * ofLog.segmentBytes());
+    boolean hasSpaceForCopy() {
+        LogSettings logSettings = settings.log();
+        return room() == FreeSpace.ENOUGH && logSettings.hasRoomFor().test(stored.fileBytes() + 2 * logSettings.segmentBytes());
     }
 
     // Writing.
@@ -218,7 +218,7 @@ final class ShardFiles {
         }
         try {
             ByteBuffer record = batch.takeRecord();
-            batch.writing.forEach(one -> one.group().appended());
+            batch.writing.forEach(host -> host.group().appended());
             decisions.appended();
             checkpointer.noteLogged(record.remaining());
             syncingBytes = record.remaining();
@@ -235,9 +235,9 @@ final class ShardFiles {
     private void noteSynced(long number) {
         if (isInUse) {
             Invariant.check(number == log.last(), "replicas are notified only when all their records are on disk");
-            supplies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
+            dependencies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
             progress.noteSynced(number);
-            batch.writing.clear().forEach(one -> one.touch().synced());
+            batch.writing.clear().forEach(host -> host.touch().synced());
             decisions.synced();
         }
     }
@@ -251,7 +251,7 @@ final class ShardFiles {
     /// are in the log.
     void writeInBackground() {
         hosting.write(stored, log.last() + 1);
-        checkpointer.beginIfMuch();
+        checkpointer.beginIfLarge();
     }
 
     void checkpoint() {
@@ -265,7 +265,7 @@ final class ShardFiles {
     /// @param then runs on the shard's thread afterwards, even if the read has failed
     void read(Runnable reading, Runnable then) {
         StoredRows rows = stored;
-        readAside(() -> {
+        readInBackground(() -> {
             try {
                 reading.run();
             } finally {
@@ -279,9 +279,9 @@ final class ShardFiles {
     }
 
     /// Runs a read on a background thread, and reports any corrupt rows that the read finds.
-    void readAside(Runnable reading) {
+    void readInBackground(Runnable reading) {
         StoredRows rows = stored;
-        supplies.readers().execute(() -> {
+        dependencies.readers().execute(() -> {
             try {
                 reading.run();
             } catch (UncheckedIOException failed) {
@@ -310,22 +310,22 @@ final class ShardFiles {
     /// @param then runs when the new files are in use
     void replace(long start, Runnable then) {
         Invariant.check(!isInUse, "the replicas must stop before their files are replaced");
-        ShardSettings with = settings;
+        ShardSettings shardSettings = settings;
         SortedMap<GroupId, Replicas> groups = peers.replicas();
-        NodeDisk whose = new NodeDisk(supplies.disk().incarnation(), false, true, progress.synced());
+        NodeDisk nodeDisk = new NodeDisk(dependencies.disk().incarnation(), false, true, progress.synced());
         opened = opened.thenApplyAsync(
                 damaged -> {
                     try {
                         damaged.close();
                         disk.setAside();
-                        StoredShard blank = open(with, groups, whose);
+                        StoredShard blank = open(shardSettings, groups, nodeDisk);
                         var _ = blank.rows.nextStart(start);
                         return blank;
                     } catch (IOException failed) {
                         throw new UncheckedIOException(failed);
                     }
                 },
-                supplies.background());
+                dependencies.background());
         var _ = opened.whenComplete((blank, failed) -> thread.runLater(() -> {
             if (failed == null) {
                 use(blank);
@@ -345,7 +345,7 @@ final class ShardFiles {
     }
 
     /// Returns the names of the protocols whose namespaces are in these files, for log messages.
-    String protocolWords() {
-        return protocols.wordsOf(peers.groups());
+    String protocolNames() {
+        return protocols.namesOf(peers.groups());
     }
 }

@@ -28,7 +28,7 @@ public final class ShardStatistics {
     /// The maximum number of bytes that one count reads. It matters if values are large.
     private static final long BYTES_MAX = 128L << 20;
     /// The pause between two counts, as a multiple of the duration of the last count.
-    private static final int PAUSE = 500;
+    private static final int PAUSE_FACTOR = 500;
 
     /// The longest pause, so that one slow count, for example after a start, does not leave an outdated number for
     /// minutes.
@@ -39,7 +39,7 @@ public final class ShardStatistics {
     private final LongSupplier nanos;
     private volatile SortedMap<GroupId, Long> keys = Collections.emptySortedMap();
     private volatile int fetching;
-    private volatile List<GroupId> led = List.of();
+    private volatile List<GroupId> groupsLedHere = List.of();
     private volatile Map<GroupId, NodeId> leaders = Map.of();
     private volatile long newestMillis;
 
@@ -72,8 +72,8 @@ public final class ShardStatistics {
     }
 
     /// Returns the groups whose replica on this node considers itself the leader.
-    public List<GroupId> led() {
-        return led;
+    public List<GroupId> groupsLedHere() {
+        return groupsLedHere;
     }
 
     /// Returns the leader of each group, if the replica on this node knows one.
@@ -91,42 +91,42 @@ public final class ShardStatistics {
         long newest = 0;
         Map<GroupId, NodeId> known = new TreeMap<>();
         for (GroupHost host : groups) {
-            HostedGroup one = host.group();
-            lacking += one.standing().condition() == Condition.FETCHING ? 1 : 0;
-            newest = Math.max(newest, one.newestMillis());
-            NodeId leader = one.standing().leader();
+            HostedGroup replica = host.group();
+            lacking += replica.standing().condition() == Condition.FETCHING ? 1 : 0;
+            newest = Math.max(newest, replica.newestMillis());
+            NodeId leader = replica.standing().leader();
             if (leader != null) {
                 known.put(host.id(), leader);
             }
         }
         fetching = lacking;
         leaders = known;
-        led = groups.stream()
+        groupsLedHere = groups.stream()
                 .filter(host -> host.group().isLeader())
                 .map(GroupHost::id)
                 .toList();
         newestMillis = newest;
         if (!isCounting && stored.writes() != countedWrites && nanos.getAsLong() - dueNanos >= 0) {
             isCounting = true;
-            List<GroupId> numbers = groups.stream().map(GroupHost::id).toList();
-            readers.execute(() -> count(numbers));
+            List<GroupId> ids = groups.stream().map(GroupHost::id).toList();
+            readers.execute(() -> count(ids));
         }
     }
 
-    private void count(List<GroupId> numbers) {
+    private void count(List<GroupId> ids) {
         long began = nanos.getAsLong();
         try {
             countedWrites = stored.writes();
             TreeMap<GroupId, Long> counts = new TreeMap<>();
-            for (GroupId number : numbers) {
+            for (GroupId id : ids) {
                 Long count = stored.whileOpen(() -> stored.count(
-                        number, Math.max(ROWS_MIN, ROWS_MAX / numbers.size()), BYTES_MAX / numbers.size()));
-                counts.put(number, count == null ? 0 : count);
+                        id, Math.max(ROWS_MIN, ROWS_MAX / ids.size()), BYTES_MAX / ids.size()));
+                counts.put(id, count == null ? 0 : count);
             }
             keys = counts;
         } finally {
             long ended = nanos.getAsLong();
-            dueNanos = ended + Math.min(PAUSE * (ended - began), PAUSE_NANOS_MAX);
+            dueNanos = ended + Math.min(PAUSE_FACTOR * (ended - began), PAUSE_NANOS_MAX);
             isCounting = false;
         }
     }

@@ -18,15 +18,15 @@ final class ShardThread {
         void interrupted(String message, Exception cause);
     }
 
-    private final ShardSupplies supplies;
+    private final ShardDependencies dependencies;
     private final ShardLoop loop;
     private final Listener listener;
     private Now now;
     private boolean isClosed;
 
-    ShardThread(ShardSupplies supplies, Listener listener) {
-        this.supplies = supplies;
-        this.loop = supplies.loop();
+    ShardThread(ShardDependencies dependencies, Listener listener) {
+        this.dependencies = dependencies;
+        this.loop = dependencies.loop();
         this.listener = listener;
         this.now = currentTime();
     }
@@ -37,7 +37,7 @@ final class ShardThread {
     }
 
     Now currentTime() {
-        return new Now(loop.nanos(), supplies.wallMillis().getAsLong());
+        return new Now(loop.nanos(), dependencies.wallMillis().getAsLong());
     }
 
     /// Returns the current monotonic time. Unlike [#now], it advances during a long command.
@@ -97,14 +97,14 @@ final class ShardThread {
     /// Stops the node. No more tasks run, because a later sync would confirm records that were never written.
     void fail(String message) {
         isClosed = true;
-        supplies.fatal().accept(message);
+        dependencies.fatal().accept(message);
     }
 
     /// Stops the node like [#fail], and makes the next start reject the data directory.
     void stopRolledBack(String message) {
         if (!isClosed) {
             isClosed = true;
-            supplies.rolledBack().accept(message);
+            dependencies.rolledBack().accept(message);
         }
     }
 

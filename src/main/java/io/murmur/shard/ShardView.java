@@ -25,7 +25,7 @@ public interface ShardView {
 
     /// Returns the time at which the last frame from a node arrived, or the start time of this shard if none has
     /// arrived.
-    long heardNanos(NodeId node);
+    long lastHeardNanos(NodeId node);
 
     /// Returns whether the state of a node's disk allows its replicas to take part in their groups.
     boolean takesPart(NodeId node);
@@ -41,5 +41,5 @@ public interface ShardView {
 
     /// Returns whether a majority of the voters of a group is connected, but too few of them have disk space for a
     /// write.
-    boolean lacksRoom(GroupId group);
+    boolean lacksDiskSpace(GroupId group);
 }

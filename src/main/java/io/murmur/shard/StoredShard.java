@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class StoredShard {
 
     /// The incarnation of a row store that has just been created.
-    private static final long NOBODY = 0;
+    private static final long NO_INCARNATION = 0;
 
     final StoredRows rows;
     final Log log;
@@ -38,25 +38,25 @@ final class StoredShard {
     /// Opens the files, and creates them if they do not exist.
     ///
     /// @param all the replicas of all groups
-    /// @param whose the history of the data directory
+    /// @param nodeDisk the history of the data directory
     StoredShard(
             ShardDisk disk,
             ShardSettings settings,
             Protocols protocols,
             NodeId self,
             SortedMap<GroupId, Replicas> all,
-            NodeDisk whose,
+            NodeDisk nodeDisk,
             Log.Listener listener)
             throws IOException {
         this.protocols = protocols;
         rows = disk.openRows(settings.cacheBytes() - settings.rowCacheBytes(), settings.bufferBytes());
         try {
-            long owner = rows.incarnation();
-            if (owner == NOBODY) {
+            long storedIncarnation = rows.incarnation();
+            if (storedIncarnation == NO_INCARNATION) {
                 if (disk.hasLog()) {
                     throw new IOException("the rows in " + disk.path() + " are missing, although their log exists");
                 }
-                begin(self, all, whose);
+                initialize(self, all, nodeDisk);
             }
             // The partition map may have changed while the process was down, so create and delete replicas to match
             // it.
@@ -66,13 +66,13 @@ final class StoredShard {
                 if (replicas.has(self) == (checkpoint == null)) {
                     reset.put(
                             group,
-                            replicas.has(self) ? protocols.blank(group, self, replicas, !whose.hasLostData()) : null);
+                            replicas.has(self) ? protocols.blank(group, self, replicas, !nodeDisk.hasLostData()) : null);
                 } else if (checkpoint != null) {
                     groups.put(group, protocols.of(group).restore(new BytesReader(checkpoint), settings));
                     firstRecords.put(group, rows.firstRecord(group));
                 }
             });
-            decisions = new Decisions(whose.incarnation(), rows.state(HostedCoordinator.DECISIONS));
+            decisions = new Decisions(nodeDisk.incarnation(), rows.state(HostedCoordinator.DECISIONS));
             log = disk.openLog(settings.log(), rows.knownRecord(), this::replay, listener);
             if (groups.values().stream().anyMatch(StoredGroup::hasGap)) {
                 log.close();
@@ -84,11 +84,11 @@ final class StoredShard {
                 reset.forEach((group, blank) ->
                         groups.put(group, protocols.restore(group, Objects.requireNonNull(blank), settings)));
             }
-            if (owner != NOBODY && owner != whose.incarnation()) {
+            if (storedIncarnation != NO_INCARNATION && storedIncarnation != nodeDisk.incarnation()) {
                 if (!groups.isEmpty()) {
                     suspendAll();
                 }
-                rows.belongTo(whose.incarnation());
+                rows.setIncarnation(nodeDisk.incarnation());
             }
         } catch (UncheckedIOException unreadable) {
             rows.close();
@@ -101,18 +101,18 @@ final class StoredShard {
 
     /// Initializes a new row store with blank checkpoints, before any replica starts. Only at this point is it known
     /// whether an empty replica is new or has lost its data.
-    private void begin(NodeId self, SortedMap<GroupId, Replicas> all, NodeDisk whose) throws IOException {
+    private void initialize(NodeId self, SortedMap<GroupId, Replicas> all, NodeDisk nodeDisk) throws IOException {
         List<StoredRows.Changes> states = new ArrayList<>();
         all.forEach((group, replicas) -> {
             if (replicas.has(self)) {
-                StoredRows.State blank = protocols.blank(group, self, replicas, whose.isWhole());
+                StoredRows.State blank = protocols.blank(group, self, replicas, nodeDisk.isWhole());
                 states.add(new StoredRows.Changes(group, Map.of(), blank));
             }
         });
         rows.write(states, 0);
         rows.flush();
-        rows.followRecords(whose.earlierRecords());
-        rows.belongTo(whose.incarnation());
+        rows.setEarlierRecords(nodeDisk.earlierRecords());
+        rows.setIncarnation(nodeDisk.incarnation());
     }
 
     private void replay(long number, ByteBuffer bytes) {

@@ -19,22 +19,22 @@ public final class AcceptLossFile {
     private AcceptLossFile() {}
 
     /// Returns whether the data directory contains the file.
-    public static boolean isIn(Path folder) {
-        return Files.exists(folder.resolve(NAME));
+    public static boolean isIn(Path directory) {
+        return Files.exists(directory.resolve(NAME));
     }
 
     /// Deletes the file durably. Must be called only after the loss has been persisted.
-    public static void delete(Path folder) throws IOException {
-        if (Files.deleteIfExists(folder.resolve(NAME))) {
-            DurableFile.syncFolder(folder);
+    public static void delete(Path directory) throws IOException {
+        if (Files.deleteIfExists(directory.resolve(NAME))) {
+            DurableFile.syncDirectory(directory);
         }
     }
 
     /// Appends a hint about this file to a message that recommends the flag. Returns other messages unchanged.
-    public static String addTo(String sentence, Path folder) {
-        return sentence.contains(FLAG)
-                ? sentence + (sentence.endsWith(".") ? "" : ".") + " If a service manager starts the node, create the file "
-                        + folder.resolve(NAME) + " instead of giving " + FLAG + ": it applies to one start."
-                : sentence;
+    public static String addTo(String message, Path directory) {
+        return message.contains(FLAG)
+                ? message + (message.endsWith(".") ? "" : ".") + " If a service manager starts the node, create the file "
+                        + directory.resolve(NAME) + " instead of giving " + FLAG + ": it applies to one start."
+                : message;
     }
 }

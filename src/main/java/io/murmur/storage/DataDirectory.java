@@ -141,7 +141,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     /// Records durably that no data is missing any more.
     public void finishRebuilding() throws IOException {
         Files.deleteIfExists(folder.resolve(DataDirectoryOpener.INCOMPLETE));
-        DurableFile.syncFolder(folder);
+        DurableFile.syncDirectory(folder);
         rebuilding = false;
     }
 
@@ -163,7 +163,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         reason.keep(next.incarnation());
         file(DataDirectoryOpener.INCOMPLETE).write(next.encode());
         Files.deleteIfExists(folder.resolve(BOOTSTRAP));
-        DurableFile.syncFolder(folder);
+        DurableFile.syncDirectory(folder);
         identityFile.write(next.encode());
         identity = next;
         return next.incarnation();
@@ -186,9 +186,9 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     /// Records that other nodes know a later state of this data directory. Later starts refuse the directory until
     /// the operator accepts the loss. Blocks for two syncs.
     ///
-    /// @param sentence a message that says which node knows which state
-    public void markOldCopy(String sentence) throws IOException {
-        file(OLD_COPY).write(sentence.getBytes(StandardCharsets.UTF_8));
+    /// @param message a message that says which node knows which state
+    public void markOldCopy(String message) throws IOException {
+        file(OLD_COPY).write(message.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Returns the small, atomically replaced file with this name in the data directory.
@@ -215,7 +215,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     }
 
     /// Returns how the free disk space currently compares with the reserve.
-    public Room room() {
+    public FreeSpace room() {
         return space.room();
     }
 

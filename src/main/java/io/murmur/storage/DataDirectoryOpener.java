@@ -39,7 +39,7 @@ final class DataDirectoryOpener {
     /// Name of the file that marks the data directory as incomplete after an accepted loss.
     static final String INCOMPLETE = "bootstrapping";
 
-    private static final String WHAT_TO_DO =
+    private static final String ACCEPT_LOSS_ADVICE =
             ". Start the node with --accept-loss to continue with the remaining data."
                     + " It then fetches the rest from the other nodes.";
 
@@ -54,10 +54,10 @@ final class DataDirectoryOpener {
     /// @param format the format version, or [#NO_FORMAT] if the database has none
     private record Found(Database database, long format, long chain) {}
 
-    private final Path folder;
-    private final Path databaseFolder;
+    private final Path directory;
+    private final Path databaseDirectory;
     /// The temporary directory in which a new database is created.
-    private final Path unborn;
+    private final Path newDatabaseDirectory;
     private final StorageSettings settings;
     private final RandomGenerator random;
     private final Consumer<StorageFailure> fatal;
@@ -69,26 +69,26 @@ final class DataDirectoryOpener {
     /// The marker file that exists if other nodes know a later state of this data directory.
     private final Path oldCopy;
 
-    DataDirectoryOpener(Path folder, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> fatal) {
-        this.folder = folder;
-        this.databaseFolder = folder.resolve(DataDirectory.DATABASE);
-        this.unborn = folder.resolve("db.new");
+    DataDirectoryOpener(Path directory, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> fatal) {
+        this.directory = directory;
+        this.databaseDirectory = directory.resolve(DataDirectory.DATABASE);
+        this.newDatabaseDirectory = directory.resolve("db.new");
         this.settings = settings;
         this.random = random;
         this.fatal = fatal;
-        this.identityFile = new DurableFile(folder.resolve(DataDirectory.IDENTITY));
-        this.rebuilding = folder.resolve(INCOMPLETE);
-        this.manifest = folder.resolve(Backup.MANIFEST);
-        this.oldCopy = folder.resolve(DataDirectory.OLD_COPY);
+        this.identityFile = new DurableFile(directory.resolve(DataDirectory.IDENTITY));
+        this.rebuilding = directory.resolve(INCOMPLETE);
+        this.manifest = directory.resolve(OfflineCopy.MANIFEST);
+        this.oldCopy = directory.resolve(DataDirectory.OLD_COPY);
     }
 
     Opening open(boolean acceptLoss) throws IOException {
-        Files.createDirectories(folder);
-        NativeLibrary.load(folder);
-        FileChannel lock = DataDirectory.lock(folder);
+        Files.createDirectories(directory);
+        NativeLibrary.load(directory);
+        FileChannel lock = DataDirectory.lock(directory);
         if (lock == null) {
             return refuse(
-                    Opening.Reason.LOCKED, "another process uses the data directory " + folder + "; stop it first.");
+                    Opening.Reason.LOCKED, "another process uses the data directory " + directory + "; stop it first.");
         }
         Opening opening;
         try {
@@ -104,11 +104,11 @@ final class DataDirectoryOpener {
     }
 
     private Opening openLocked(FileChannel lock, boolean acceptLoss) throws IOException {
-        String lacking = Backup.lackOf(folder);
+        String lacking = OfflineCopy.describeMissingFiles(directory);
         if (lacking != null) {
             return refuse(
                     Opening.Reason.INCOMPLETE_BACKUP,
-                    "the data directory " + folder + " is an incomplete copy: " + lacking + RESTORE);
+                    "the data directory " + directory + " is an incomplete copy: " + lacking + RESTORE);
         }
         Identity identity;
         try {
@@ -123,26 +123,26 @@ final class DataDirectoryOpener {
             return hasDatabase()
                     ? refuse(
                             Opening.Reason.IDENTITY_LOST,
-                            "the data directory " + folder + " has a database but no identity file" + RESTORE)
+                            "the data directory " + directory + " has a database but no identity file" + RESTORE)
                     : openBlank(lock);
         }
-        if (!hasDatabase() && Files.exists(unborn)) {
+        if (!hasDatabase() && Files.exists(newDatabaseDirectory)) {
             moveIntoPlace();
         }
         if (Files.exists(manifest) && !acceptLoss) {
             return refuse(
                     Opening.Reason.ROLLED_BACK,
-                    backupSentence(identity) + WHAT_TO_DO
+                    restoredCopyMessage(identity) + ACCEPT_LOSS_ADVICE
                             + " This does not undo any write. To undo writes, stop all nodes before you restore any.");
         }
         if (Files.exists(oldCopy) && !acceptLoss) {
-            return refuse(Opening.Reason.ROLLED_BACK, oldCopySentence() + WHAT_TO_DO);
+            return refuse(Opening.Reason.ROLLED_BACK, oldCopyMessage() + ACCEPT_LOSS_ADVICE);
         }
         if (!hasDatabase() && !acceptLoss) {
             return refuse(
                     Opening.Reason.ROLLED_BACK,
-                    "the data directory " + folder + " belongs to node " + identity.node()
-                            + ", but its database is gone" + WHAT_TO_DO);
+                    "the data directory " + directory + " belongs to node " + identity.node()
+                            + ", but its database is gone" + ACCEPT_LOSS_ADVICE);
         }
         if (Files.exists(manifest)) {
             replaceManifest(identity);
@@ -155,28 +155,28 @@ final class DataDirectoryOpener {
     /// Opening the database changes its files, so they stop matching the manifest. If the process dies before the
     /// loss is persisted, the next start must still report an outdated directory, not an incomplete copy.
     private void replaceManifest(Identity identity) throws IOException {
-        new DurableFile(oldCopy).write(backupSentence(identity).getBytes(StandardCharsets.UTF_8));
+        new DurableFile(oldCopy).write(restoredCopyMessage(identity).getBytes(StandardCharsets.UTF_8));
         Files.delete(manifest);
-        DurableFile.syncFolder(folder);
+        DurableFile.syncDirectory(directory);
     }
 
-    private String backupSentence(Identity identity) {
-        return "the data directory " + folder + " is a copy of node " + identity.node()
+    private String restoredCopyMessage(Identity identity) {
+        return "the data directory " + directory + " is a copy of node " + identity.node()
         + ", and lacks the writes that the node made after the copy";
     }
 
     private boolean hasDatabase() {
-        return Files.exists(databaseFolder.resolve("CURRENT"));
+        return Files.exists(databaseDirectory.resolve("CURRENT"));
     }
 
     /// Creates the database in a temporary directory, writes the identity file, and then moves the database into
     /// place. If the process dies at any step, the next start continues or begins again. An unfinished data directory
     /// is thus never mistaken for one that lost data.
     private Opening openBlank(FileChannel lock) throws IOException {
-        Directories.delete(unborn);
+        Directories.delete(newDatabaseDirectory);
         Identity identity = new Identity(
                 DataDirectory.createNodeId(random), random.nextLong(), Identity.UNCLEAN, 0, Feature.ownLevel());
-        try (Database database = Database.open(unborn, settings)) {
+        try (Database database = Database.open(newDatabaseDirectory, settings)) {
             WriteOperations first = new WriteOperations(64);
             first.put(Family.META, Keys.format(), DataDirectory.formatRow());
             first.put(Family.META, Keys.chain(), Committer.chainRow(0, 0));
@@ -184,14 +184,14 @@ final class DataDirectoryOpener {
         }
         identityFile.write(identity.encode());
         moveIntoPlace();
-        Database database = Database.open(databaseFolder, settings);
+        Database database = Database.open(databaseDirectory, settings);
         return opened(
-                new DataDirectoryParts(folder, lock, identityFile, identity, database, 0, false), true, true, false);
+                new DataDirectoryParts(directory, lock, identityFile, identity, database, 0, false), true, true, false);
     }
 
     private void moveIntoPlace() throws IOException {
-        Files.move(unborn, databaseFolder, StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.syncFolder(folder);
+        Files.move(newDatabaseDirectory, databaseDirectory, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.syncDirectory(directory);
     }
 
     private Opening openUsed(FileChannel lock, Identity identity, boolean acceptLoss) throws IOException {
@@ -201,11 +201,11 @@ final class DataDirectoryOpener {
         try {
             hole = hadDatabase ? holeInLog(identity, acceptLoss) : null;
             if (hole != null && !acceptLoss) {
-                return refuse(Opening.Reason.HOLE_IN_LOG, hole + WHAT_TO_DO);
+                return refuse(Opening.Reason.HOLE_IN_LOG, hole + ACCEPT_LOSS_ADVICE);
             }
             found = openDatabase();
         } catch (StorageFailure damaged) {
-            if (damaged.isOfSystem()) {
+            if (damaged.isSystemError()) {
                 throw damaged;
             }
             return refuse(Opening.Reason.DAMAGED, damaged.getMessage() + REFILL);
@@ -220,19 +220,19 @@ final class DataDirectoryOpener {
         boolean rolledBack = chain < identity.chainFloor() || (identity.isClean() && chain != identity.cleanChain());
         if (rolledBack && !acceptLoss) {
             database.close();
-            return refuse(Opening.Reason.ROLLED_BACK, rolledBackSentence(identity, chain) + WHAT_TO_DO);
+            return refuse(Opening.Reason.ROLLED_BACK, rolledBackMessage(identity, chain) + ACCEPT_LOSS_ADVICE);
         }
         // A node without its Raft log reports less progress than other nodes remember, so a missing log is also a
         // loss. This loss needs no flag, because the replicas fetch all data before they vote again.
-        boolean lost = rolledBack || hole != null || !hadDatabase || wasMarked() || RowFiles.areGone(folder);
+        boolean lost = rolledBack || hole != null || !hadDatabase || hasOldCopyMarker() || RowFiles.areGone(directory);
         Identity now = lost ? acceptLoss(identity, chain) : identity.running();
         identityFile.write(now.encode());
         if (lost) {
-            forgetMarks();
+            deleteOldCopyMarker();
         }
         boolean incomplete = Files.exists(rebuilding);
         return opened(
-                new DataDirectoryParts(folder, lock, identityFile, now, database, chain, incomplete),
+                new DataDirectoryParts(directory, lock, identityFile, now, database, chain, incomplete),
                 identity.isClean(),
                 false,
                 lost);
@@ -241,33 +241,33 @@ final class DataDirectoryOpener {
     /// Marks the data directory as incomplete, and returns an identity with a new incarnation. The caller persists
     /// the identity.
     private Identity acceptLoss(Identity identity, long chain) throws IOException {
-        Identity reborn = new Identity(identity.node(), random.nextLong(), Identity.UNCLEAN, chain, identity.level());
-        new DurableFile(rebuilding).write(reborn.encode());
-        return reborn;
+        Identity renewed = new Identity(identity.node(), random.nextLong(), Identity.UNCLEAN, chain, identity.level());
+        new DurableFile(rebuilding).write(renewed.encode());
+        return renewed;
     }
 
-    private boolean wasMarked() {
+    private boolean hasOldCopyMarker() {
         return Files.exists(oldCopy);
     }
 
-    private void forgetMarks() throws IOException {
+    private void deleteOldCopyMarker() throws IOException {
         if (Files.deleteIfExists(oldCopy)) {
-            DurableFile.syncFolder(folder);
+            DurableFile.syncDirectory(directory);
         }
     }
 
-    private String oldCopySentence() throws IOException {
+    private String oldCopyMessage() throws IOException {
         try {
-            byte[] sentence = new DurableFile(oldCopy).read();
-            return sentence == null ? "" : new String(sentence, StandardCharsets.UTF_8);
+            byte[] message = new DurableFile(oldCopy).read();
+            return message == null ? "" : new String(message, StandardCharsets.UTF_8);
         } catch (DurableFile.CorruptFile corrupt) {
-            return "other nodes know a later state of the data directory " + folder;
+            return "other nodes know a later state of the data directory " + directory;
         }
     }
 
     /// Returns an error message if recovery would drop synced writes, and null otherwise.
     private @Nullable String holeInLog(Identity identity, boolean acceptLoss) throws IOException {
-        LogAudit.Hole hole = LogAudit.holeIn(databaseFolder, settings);
+        LogAudit.Hole hole = LogAudit.holeIn(databaseDirectory, settings);
         if (hole == null) {
             return null;
         }
@@ -275,15 +275,15 @@ final class DataDirectoryOpener {
             // If the process dies before the new incarnation is durable, the next start must detect the loss again.
             identityFile.write(identity.withFloor(hole.syncedChain()).encode());
         }
-        return holeSentence(hole);
+        return holeMessage(hole);
     }
 
-    static String holeSentence(LogAudit.Hole hole) {
+    static String holeMessage(LogAudit.Hole hole) {
         return "the log says that write " + hole.syncedChain() + " was on the disk, but can be read only up to write "
                 + hole.recovered() + ": synced data is damaged or missing";
     }
 
-    static String rolledBackSentence(Identity identity, long chain) {
+    static String rolledBackMessage(Identity identity, long chain) {
         long known = Math.max(identity.chainFloor(), identity.cleanChain());
         return "the database ends at write " + chain + ", but node " + identity.node() + " has already reached write "
                 + known + ": it was lost or rolled back";
@@ -293,7 +293,7 @@ final class DataDirectoryOpener {
     ///
     /// @throws StorageFailure if any of them cannot be read
     private Found openDatabase() throws IOException {
-        Database database = Database.open(databaseFolder, settings);
+        Database database = Database.open(databaseDirectory, settings);
         try {
             byte[] format = database.get(Family.META, Keys.format());
             return new Found(database, format == null ? NO_FORMAT : DataDirectory.number(format), chainOf(database));
@@ -328,7 +328,7 @@ final class DataDirectoryOpener {
         return new Opening.Opened(new DataDirectory(parts, settings, random, fatal), clean, fresh, lossAccepted);
     }
 
-    private static Opening.Refused refuse(Opening.Reason reason, String sentence) {
-        return new Opening.Refused(reason, sentence);
+    private static Opening.Refused refuse(Opening.Reason reason, String message) {
+        return new Opening.Refused(reason, message);
     }
 }

@@ -10,22 +10,22 @@ import java.util.stream.Stream;
 /// Operations on whole directories.
 public final class Directories {
 
-    private static final Path OF_FILE_SYSTEM = Path.of("lost+found");
+    private static final Path LOST_AND_FOUND = Path.of("lost+found");
 
     private Directories() {}
 
-    /// Returns the direct children of `folder`. Leaves out `lost+found`, which exists at mount points and which only
+    /// Returns the direct children of `directory`. Leaves out `lost+found`, which exists at mount points and which only
     /// root may read.
-    public static List<Path> entriesOf(Path folder) throws IOException {
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(entry -> !entry.endsWith(OF_FILE_SYSTEM)).toList();
+    public static List<Path> entriesOf(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(entry -> !entry.endsWith(LOST_AND_FOUND)).toList();
         }
     }
 
-    /// Returns all regular files below `folder`, sorted by name.
-    static List<Path> filesIn(Path folder) throws IOException {
+    /// Returns all regular files below `directory`, sorted by name.
+    static List<Path> filesIn(Path directory) throws IOException {
         List<Path> found = new ArrayList<>();
-        for (Path entry : entriesOf(folder)) {
+        for (Path entry : entriesOf(directory)) {
             try (Stream<Path> files = Files.walk(entry)) {
                 files.filter(Files::isRegularFile).forEach(found::add);
             }
@@ -33,17 +33,17 @@ public final class Directories {
         return found.stream().sorted().toList();
     }
 
-    /// Deletes `folder` with its content, if it exists.
-    public static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            empty(folder);
-            Files.delete(folder);
+    /// Deletes `directory` with its content, if it exists.
+    public static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            empty(directory);
+            Files.delete(directory);
         }
     }
 
-    /// Deletes the content of `folder`.
-    static void empty(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    /// Deletes the content of `directory`.
+    static void empty(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.skip(1).toList().reversed()) {
                 Files.delete(file);
             }

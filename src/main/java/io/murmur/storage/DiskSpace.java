@@ -1,6 +1,6 @@
 package io.murmur.storage;
 
-import io.murmur.storage.failure.LastingTrouble;
+import io.murmur.storage.failure.ProblemLogLimiter;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -26,36 +26,36 @@ final class DiskSpace implements AutoCloseable {
     private static final long PERIOD_MILLIS = 500;
     private static final long MIB = 1 << 20;
 
-    private final Path folder;
+    private final Path directory;
     private final FileStore store;
     private final long reserveBytes;
-    private final LastingTrouble shortage = new LastingTrouble();
+    private final ProblemLogLimiter shortage = new ProblemLogLimiter();
     private final ScheduledExecutorService watcher;
-    private volatile boolean roomLeft = true;
+    private volatile boolean isAboveReserve = true;
 
-    DiskSpace(Path folder, long reserveBytes) throws IOException {
-        this.folder = folder;
-        this.store = Files.getFileStore(folder);
+    DiskSpace(Path directory, long reserveBytes) throws IOException {
+        this.directory = directory;
+        this.store = Files.getFileStore(directory);
         this.reserveBytes = reserveBytes;
         this.watcher = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("murmur-disk-space").daemon(true).factory());
-        look();
-        var _ = watcher.scheduleWithFixedDelay(this::look, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        checkFreeSpace();
+        var _ = watcher.scheduleWithFixedDelay(this::checkFreeSpace, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void checkFreeSpace() {
         long usable = usableBytes();
-        roomLeft = usable > reserveBytes;
-        switch (shortage.note(!roomLeft, System.nanoTime())) {
+        isAboveReserve = usable > reserveBytes;
+        switch (shortage.note(!isAboveReserve, System.nanoTime())) {
             case NONE -> {}
             case BEGAN, LASTS ->
                 LOG.warn(
                         "The disk of {} has {} left, no more than murmur.storage.reserve ({} MiB): writes are refused"
                                 + " until there is more space. Reads continue",
-                        folder,
+                        directory,
                         usable < 0 ? "an unknown amount of space" : usable / MIB + " MiB",
                         reserveBytes / MIB);
-            case ENDED -> LOG.info("The disk of {} has enough space again ({} MiB): writes are accepted", folder, usable / MIB);
+            case ENDED -> LOG.info("The disk of {} has enough space again ({} MiB): writes are accepted", directory, usable / MIB);
         }
     }
 
@@ -68,13 +68,13 @@ final class DiskSpace implements AutoCloseable {
     }
 
     /// Queries the file system, and returns how the free space compares with the reserve.
-    Room room() {
+    FreeSpace room() {
         long usable = usableBytes();
-        return usable > reserveBytes ? Room.ENOUGH : usable > reserveBytes / 4 ? Room.RESERVE : Room.NONE;
+        return usable > reserveBytes ? FreeSpace.ENOUGH : usable > reserveBytes / 4 ? FreeSpace.RESERVE : FreeSpace.NONE;
     }
 
     boolean hasRoom() {
-        return roomLeft;
+        return isAboveReserve;
     }
 
     /// Returns whether `bytes` can be written without using the last quarter of the reserve.

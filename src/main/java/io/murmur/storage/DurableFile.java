@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class DurableFile {
 
     /// The suffix of the temporary file.
-    static final String UNFINISHED = ".new";
+    static final String TEMPORARY_SUFFIX = ".new";
 
     private static final int CHECKSUM_BYTES = Integer.BYTES;
 
@@ -52,7 +52,7 @@ public final class DurableFile {
 
     /// Replaces the content. It is durable when this method returns.
     public void write(byte[] content) throws IOException {
-        Path fresh = path.resolveSibling(path.getFileName() + UNFINISHED);
+        Path fresh = path.resolveSibling(path.getFileName() + TEMPORARY_SUFFIX);
         ByteBuffer buffer = ByteBuffer.allocate(content.length + CHECKSUM_BYTES);
         buffer.put(content).putInt(checksum(content, content.length)).flip();
         try (FileChannel channel = FileChannel.open(
@@ -63,13 +63,13 @@ public final class DurableFile {
             channel.force(true);
         }
         Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        syncFolder(path.toAbsolutePath().getParent());
+        syncDirectory(path.toAbsolutePath().getParent());
     }
 
     /// Syncs a directory, so that created, renamed and deleted files survive a crash. Does nothing for null.
-    public static void syncFolder(@Nullable Path folder) throws IOException {
-        if (folder != null) {
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    public static void syncDirectory(@Nullable Path directory) throws IOException {
+        if (directory != null) {
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);
             }
         }

@@ -2,7 +2,7 @@ package io.murmur.storage;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.storage.failure.StorageFailure;
-import io.murmur.storage.rocks.ChainPlaces;
+import io.murmur.storage.rocks.ChainOffsets;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.JournalRows;
 import io.murmur.storage.rocks.Keys;
@@ -39,7 +39,7 @@ public final class JournalStore {
     public final class Append {
         private final String persistenceId;
         private final WriteOperations operations = new WriteOperations(1024);
-        private final ChainPlaces places = new ChainPlaces();
+        private final ChainOffsets places = new ChainOffsets();
         private final RowWriter rows = new RowWriter(operations);
         private final List<StorableEvent> events = new ArrayList<>(1);
         private boolean synced;
@@ -119,11 +119,11 @@ public final class JournalStore {
     }
 
     private void replayNow(String persistenceId, Range range, Consumer<Recovered> replay) throws StorageFailure {
-        byte[] behind = Keys.behindEvent(persistenceId, Math.min(range.to(), Long.MAX_VALUE - 1));
+        byte[] end = Keys.afterEvent(persistenceId, Math.min(range.to(), Long.MAX_VALUE - 1));
         long count = 0;
         try (Rows rows = dataDirectory.database().rows(Family.JOURNAL)) {
             rows.seek(Keys.event(persistenceId, Math.max(range.from(), 0)));
-            while (rows.isValid() && count < range.max() && Arrays.compareUnsigned(rows.key(), behind) < 0) {
+            while (rows.isValid() && count < range.max() && Arrays.compareUnsigned(rows.key(), end) < 0) {
                 long sequence = Keys.sequenceOf(rows.key());
                 replay.accept(new Recovered(sequence, JournalRows.read(persistenceId, sequence, rows.value())));
                 count++;
@@ -163,9 +163,9 @@ public final class JournalStore {
             operations.deleteRange(
                     Family.JOURNAL,
                     Keys.event(persistenceId, 0),
-                    Keys.behindEvent(persistenceId, Math.min(toSequence, highest)));
+                    Keys.afterEvent(persistenceId, Math.min(toSequence, highest)));
             operations.put(Family.JOURNAL, Keys.highest(persistenceId), JournalRows.highest(highest));
-            return dataDirectory.submit(WriteRequest.of(operations, ChainPlaces.NONE, true));
+            return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
         });
     }
 }

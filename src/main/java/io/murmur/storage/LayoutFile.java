@@ -38,8 +38,8 @@ public final class LayoutFile {
 
         /// The data directory must not be used in its current state.
         ///
-        /// @param sentence a message that says what is wrong and what to do
-        record Refused(String sentence) implements Verdict {}
+        /// @param message a message that says what is wrong and what to do
+        record Refused(String message) implements Verdict {}
     }
 
     /// Returns the stored number of lanes. Stores `configured` first if the data directory is new. Must be called at
@@ -55,7 +55,7 @@ public final class LayoutFile {
         try {
             byte[] stored = file.read();
             return stored == null
-                    ? fix(dataDirectory, file, configured)
+                    ? initialize(dataDirectory, file, configured)
                     : compare(dataDirectory, decode(stored), configured);
         } catch (UnknownFormatException unknown) {
             return new Verdict.Refused(unknown.getMessage() + ".");
@@ -64,7 +64,7 @@ public final class LayoutFile {
         }
     }
 
-    private static Verdict fix(DataDirectory dataDirectory, DurableFile file, int configured) throws IOException {
+    private static Verdict initialize(DataDirectory dataDirectory, DurableFile file, int configured) throws IOException {
         if (hasJournals(dataDirectory)) {
             return new Verdict.Refused("the data directory " + dataDirectory.folder() + " has journals, but its file "
                     + NAME + ", which records the number of lanes, is missing" + RESTORE);

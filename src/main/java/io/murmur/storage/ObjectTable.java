@@ -34,7 +34,7 @@ public final class ObjectTable {
 
     /// Returns a view of this table for scans and checks. Its reads bypass the object cache and do not evict cached
     /// blocks.
-    public ObjectTable inPassing() {
+    public ObjectTable uncached() {
         return new ObjectTable(database, Reading.ONCE);
     }
 
@@ -43,11 +43,11 @@ public final class ObjectTable {
     /// @throws StorageFailure if the read fails, or if the index has the key but the object is missing. Null would
     ///     then wrongly mean that the key was never written
     public byte @Nullable [] object(int partition, Key key) throws StorageFailure {
-        byte[] place = Keys.object(partition, key);
-        byte[] object = database.get(Family.OBJECTS, place, reading);
+        byte[] rowKey = Keys.object(partition, key);
+        byte[] object = database.get(Family.OBJECTS, rowKey, reading);
         // Both rows may have been written between the two reads, so read the object again.
-        if (object == null && database.get(Family.INDEX, place, reading) != null) {
-            object = database.get(Family.OBJECTS, place, reading);
+        if (object == null && database.get(Family.INDEX, rowKey, reading) != null) {
+            object = database.get(Family.OBJECTS, rowKey, reading);
             if (object == null) {
                 throw new StorageFailure("the index has the key, but its object is missing");
             }
@@ -98,31 +98,31 @@ public final class ObjectTable {
     /// both inclusive, and returns at most `max` entries.
     public NavigableMap<Long, Key> dots(int partition, ActorId actor, long from, long to, int max)
             throws StorageFailure {
-        NavigableMap<Long, Key> living = new TreeMap<>();
+        NavigableMap<Long, Key> live = new TreeMap<>();
         byte[] last = Keys.dot(partition, new Dot(actor, to));
         try (Rows rows = database.rows(Family.DOTS, Arrays.copyOf(last, last.length + 1))) {
             rows.seek(Keys.dot(partition, new Dot(actor, from)));
-            for (; living.size() < max && rows.isValid(); rows.next()) {
-                living.put(Keys.counterOf(rows.key()), Key.ofOwned(rows.value()));
+            for (; live.size() < max && rows.isValid(); rows.next()) {
+                live.put(Keys.counterOf(rows.key()), Key.ofOwned(rows.value()));
             }
             rows.check();
         }
-        return living;
+        return live;
     }
 
     /// Returns the dots (event ids) that the dot index lists for one key. Reads the dots of the whole partition.
     public List<Dot> dotsOf(int partition, Key key) throws StorageFailure {
-        List<Dot> living = new ArrayList<>();
+        List<Dot> live = new ArrayList<>();
         try (Rows rows = database.rows(Family.DOTS, reading)) {
             rows.seek(Keys.dotsFrom(partition));
             for (; rows.isValid() && partitionOf(rows.key()) == partition; rows.next()) {
                 if (Key.ofOwned(rows.value()).equals(key)) {
-                    living.add(Keys.dotOf(rows.key()));
+                    live.add(Keys.dotOf(rows.key()));
                 }
             }
             rows.check();
         }
-        return living;
+        return live;
     }
 
     private static int partitionOf(byte[] row) {

@@ -12,8 +12,8 @@ public sealed interface Opening {
 
     /// The data directory must not be used in its current state.
     ///
-    /// @param sentence a message that says what happened and what to do
-    record Refused(Reason reason, String sentence) implements Opening {}
+    /// @param message a message that says what happened and what to do
+    record Refused(Reason reason, String message) implements Opening {}
 
     /// Why a data directory is refused.
     enum Reason {

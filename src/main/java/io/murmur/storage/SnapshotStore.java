@@ -4,7 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.storage.failure.Remedy;
 import io.murmur.storage.failure.StorageFailure;
-import io.murmur.storage.rocks.ChainPlaces;
+import io.murmur.storage.rocks.ChainOffsets;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.Rows;
@@ -73,7 +73,7 @@ public final class SnapshotStore {
         WriteOperations operations = new WriteOperations(row.length + 64);
         operations.put(
                 Family.SNAPSHOTS, Keys.snapshot(persistenceId, snapshot.taken().sequence()), row);
-        return dataDirectory.submit(WriteRequest.of(operations, ChainPlaces.NONE, true));
+        return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
     }
 
     /// Returns the newest intact snapshot within the bounds, or empty if there is none.
@@ -126,9 +126,9 @@ public final class SnapshotStore {
         byte[] next = Keys.event(persistenceId, behind + 1);
         try (Rows rows = dataDirectory.database().rows(Family.JOURNAL)) {
             rows.seek(next);
-            boolean there = rows.isValid() && Arrays.equals(rows.key(), next);
+            boolean exists = rows.isValid() && Arrays.equals(rows.key(), next);
             rows.check();
-            if (!there) {
+            if (!exists) {
                 throw new StorageFailure("snapshot " + damaged + " of " + persistenceId
                         + " is damaged, and the journal no longer holds the events after " + behind
                         + ": " + Remedy.REFILL_OR_RESTORE);
@@ -137,7 +137,7 @@ public final class SnapshotStore {
     }
 
     /// Returns whether the checksum of a snapshot row is correct.
-    static boolean isWhole(byte[] row) {
+    static boolean isIntact(byte[] row) {
         return read(0, row) != null;
     }
 
@@ -164,7 +164,7 @@ public final class SnapshotStore {
         WriteOperations operations = new WriteOperations(256);
         return dataDirectory
                 .afterQueued(() -> deleteNow(persistenceId, bounds, operations))
-                .thenCompose(_ -> dataDirectory.submit(WriteRequest.of(operations, ChainPlaces.NONE, true)));
+                .thenCompose(_ -> dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true)));
     }
 
     private void deleteNow(String persistenceId, Bounds bounds, WriteOperations operations) throws StorageFailure {

@@ -1,8 +1,8 @@
 package io.murmur.storage;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.storage.failure.FileTrouble;
-import io.murmur.storage.failure.LastingTrouble;
+import io.murmur.storage.failure.FileErrors;
+import io.murmur.storage.failure.ProblemLogLimiter;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -18,8 +18,8 @@ public final class StateFile<T> {
 
     private final DurableFile file;
     private final Form<T> form;
-    private final LastingTrouble trouble = new LastingTrouble();
-    private final AtomicReference<@Nullable T> waiting = new AtomicReference<>();
+    private final ProblemLogLimiter trouble = new ProblemLogLimiter();
+    private final AtomicReference<@Nullable T> pending = new AtomicReference<>();
 
     /// The encoding of the state.
     ///
@@ -35,8 +35,8 @@ public final class StateFile<T> {
     /// Returns the last stored state, or the default state if the file is missing or unreadable.
     public synchronized T read() {
         try {
-            byte[] kept = file.read();
-            return kept == null ? form.none() : form.decode().apply(kept);
+            byte[] stored = file.read();
+            return stored == null ? form.none() : form.decode().apply(stored);
         } catch (IOException | MalformedBytes unreadable) {
             LOG.warn("{} cannot be read, so {}: {}", file.path(), form.loss(), unreadable.getMessage());
             return form.none();
@@ -50,7 +50,7 @@ public final class StateFile<T> {
 
     /// Stores `value` asynchronously, and runs `then` after the write has succeeded or its failure has been logged.
     public void keep(T value, Runnable then) {
-        waiting.set(value);
+        pending.set(value);
         Thread.ofVirtual().name("murmur-keeps-" + file.path().getFileName()).start(() -> {
             write();
             then.run();
@@ -58,7 +58,7 @@ public final class StateFile<T> {
     }
 
     private synchronized void write() {
-        T value = waiting.getAndSet(null);
+        T value = pending.getAndSet(null);
         if (value == null) {
             return;
         }
@@ -66,7 +66,7 @@ public final class StateFile<T> {
         try {
             file.write(form.encode().apply(value));
         } catch (IOException failed) {
-            failure = FileTrouble.sentence(failed);
+            failure = FileErrors.describe(failed);
         }
         // Limit the log messages: some files are written every few seconds, and a disk can stay full for a long time.
         switch (trouble.note(failure != null, System.nanoTime())) {

@@ -28,9 +28,9 @@ import javax.security.auth.x500.X500Principal;
 /// It keeps no list of issued certificates and cannot revoke them.
 public final class CertificateAuthority {
 
-    private static final Duration LASTS = Duration.ofDays(3650);
+    private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(3650);
     /// The time by which certificates are backdated, so that machines with a slow clock accept them.
-    private static final Duration EARLIER = Duration.ofHours(1);
+    private static final Duration BACKDATING = Duration.ofHours(1);
     private static final int ID_BYTES = 20;
     private static final int SERIAL_BYTES = 16;
 
@@ -71,9 +71,9 @@ public final class CertificateAuthority {
                 ownKey(before.getSubjectX500Principal().getEncoded(), before.getPublicKey(), idIn(before), own.key()));
     }
 
-    private static OwnKey ownKey(byte[] subject, PublicKey published, byte[] id, PrivateKey key) {
+    private static OwnKey ownKey(byte[] subject, PublicKey publicKey, byte[] id, PrivateKey key) {
         byte[] extensions = Der.sequence(IS_AUTHORITY, USED_FOR_CERTIFICATES, extension(OWN_KEY_ID, Der.of(BYTES, id)));
-        byte[] content = content(subject, validity(LASTS), subject, published, extensions);
+        byte[] content = content(subject, validity(AUTHORITY_LIFETIME), subject, publicKey, extensions);
         return new OwnKey(key, List.of(signed(content, key)));
     }
 
@@ -81,13 +81,13 @@ public final class CertificateAuthority {
     ///
     /// @param name the common name of the subject
     /// @param hosts the DNS names and IP addresses of a server; empty for a client
-    /// @param lasts how long the certificate is valid from now on. A negative value gives an expired certificate
-    public OwnKey issue(String name, List<String> hosts, Duration lasts) {
+    /// @param lifetime how long the certificate is valid from now on. A negative value gives an expired certificate
+    public OwnKey issue(String name, List<String> hosts, Duration lifetime) {
         KeyPair keys = newKeys();
         byte[] names =
                 Der.sequence(hosts.stream().map(CertificateAuthority::host).toArray(byte[][]::new));
         byte[] alternativeNames = hosts.isEmpty() ? new byte[0] : extension(ALTERNATIVE_NAMES, names);
-        X509Certificate certificate = signed(subject(name), keys.getPublic(), alternativeNames, lasts);
+        X509Certificate certificate = signed(subject(name), keys.getPublic(), alternativeNames, lifetime);
         return new OwnKey(keys.getPrivate(), List.of(certificate));
     }
 
@@ -104,24 +104,24 @@ public final class CertificateAuthority {
     /// Issues a certificate with the same name, hosts and public key as `earlier`. The private key does not have to
     /// be replaced.
     ///
-    /// @param lasts how long the new certificate is valid from now on
-    public X509Certificate renew(X509Certificate earlier, Duration lasts) {
+    /// @param lifetime how long the new certificate is valid from now on
+    public X509Certificate renew(X509Certificate earlier, Duration lifetime) {
         byte[] names = earlier.getExtensionValue("2.5.29.17");
         return signed(
                 earlier.getSubjectX500Principal().getEncoded(),
                 earlier.getPublicKey(),
                 names == null ? new byte[0] : Der.sequence(ALTERNATIVE_NAMES, names),
-                lasts);
+                lifetime);
     }
 
-    private X509Certificate signed(byte[] subject, PublicKey key, byte[] alternativeNames, Duration lasts) {
+    private X509Certificate signed(byte[] subject, PublicKey key, byte[] alternativeNames, Duration lifetime) {
         byte[] authorityId = Der.sequence(Der.of(KEY_ID, idIn(own.certificate())));
         byte[] extensions =
                 Der.sequence(USED_FOR_CONNECTIONS, extension(AUTHORITY_KEY_ID, authorityId), alternativeNames);
         X509Certificate authority = own.certificate();
         byte[] issuer = authority.getSubjectX500Principal().getEncoded();
         // A certificate is not accepted after its authority has expired, so limit the validity to that time.
-        Instant end = Instant.now().plus(lasts);
+        Instant end = Instant.now().plus(lifetime);
         Instant last = authority.getNotAfter().toInstant();
         byte[] validity = validity(end.isBefore(last) ? end : last);
         return signed(content(issuer, validity, subject, key, extensions), own.key());
@@ -146,12 +146,12 @@ public final class CertificateAuthority {
         return new X500Principal("CN=" + name).getEncoded();
     }
 
-    private static byte[] validity(Duration lasts) {
-        return validity(Instant.now().plus(lasts));
+    private static byte[] validity(Duration lifetime) {
+        return validity(Instant.now().plus(lifetime));
     }
 
     private static byte[] validity(Instant end) {
-        return Der.sequence(Der.time(Instant.now().minus(EARLIER)), Der.time(end));
+        return Der.sequence(Der.time(Instant.now().minus(BACKDATING)), Der.time(end));
     }
 
     private static byte[] extension(byte[] kind, byte[] value) {

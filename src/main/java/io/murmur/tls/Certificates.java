@@ -47,7 +47,7 @@ public final class Certificates {
         Certificates certificates = new Certificates(files, OwnCertificate.Check.NONE);
         List<Flaw> flaws = certificates.flaws(Instant.now());
         if (!flaws.isEmpty()) {
-            throw new IOException(flaws.getFirst().sentence());
+            throw new IOException(flaws.getFirst().message());
         }
         return certificates;
     }
@@ -111,8 +111,8 @@ public final class Certificates {
         return flawsOf(loaded, now);
     }
 
-    private List<Flaw> flawsOf(LoadedFiles some, Instant now) {
-        return some.own() == null ? List.of() : new OwnCertificate(files, some.own(), some.trust()).flaws(check, now);
+    private List<Flaw> flawsOf(LoadedFiles current, Instant now) {
+        return current.own() == null ? List.of() : new OwnCertificate(files, current.own(), current.trust()).flaws(check, now);
     }
 
     /// Rereads the files. Uses changed files unless they introduce a new problem.
@@ -124,7 +124,7 @@ public final class Certificates {
                 return;
             }
             LoadedFiles changed = LoadedFiles.of(texts);
-            refused = worseIn(changed, now);
+            refused = newFlawsIn(changed, now);
             if (refused.isEmpty()) {
                 use(changed);
             }
@@ -134,7 +134,7 @@ public final class Certificates {
     }
 
     /// Returns the problems that the changed files have and the files in use do not have.
-    private List<Flaw> worseIn(LoadedFiles changed, Instant now) {
+    private List<Flaw> newFlawsIn(LoadedFiles changed, Instant now) {
         List<Flaw> before = flaws(now);
         List<Flaw> after = flawsOf(changed, now);
         Set<Flaw.Reason> known = reasonsOf(before);
@@ -144,7 +144,7 @@ public final class Certificates {
                 && !found.contains(Flaw.Reason.EARLY)) {
             return List.of();
         }
-        if (isShorter(changed.own(), loaded.own())) {
+        if (lacksIntermediate(changed.own(), loaded.own())) {
             known.remove(Flaw.Reason.AUTHORITY);
         }
         return after.stream().filter(flaw -> !known.contains(flaw.reason())).toList();
@@ -152,7 +152,7 @@ public final class Certificates {
 
     /// Returns whether the new chain lacks an intermediate certificate that the old chain had. This check also
     /// works if the authority that clients trust is unknown to this node.
-    private static boolean isShorter(@Nullable OwnKey changed, @Nullable OwnKey before) {
+    private static boolean lacksIntermediate(@Nullable OwnKey changed, @Nullable OwnKey before) {
         if (changed == null || before == null) {
             return false;
         }
@@ -173,22 +173,22 @@ public final class Certificates {
 
     /// Returns the status of the certificates.
     ///
-    /// @param early how long before expiry a certificate causes a warning
-    public CertificateState state(Instant now, Duration early) {
+    /// @param warningPeriod how long before expiry a certificate causes a warning
+    public CertificateState state(Instant now, Duration warningPeriod) {
         List<Flaw> all = new ArrayList<>(refused);
         flaws(now).stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED).forEach(all::add);
         List<String> errors = new ArrayList<>();
         if (!refused.isEmpty()) {
             errors.add("new certificates are not used, the previous ones stay in use: "
-                    + String.join("; ", refused.stream().map(Flaw::sentence).toList()));
+                    + String.join("; ", refused.stream().map(Flaw::message).toList()));
         }
-        all.stream().skip(refused.size()).map(Flaw::sentence).forEach(errors::add);
+        all.stream().skip(refused.size()).map(Flaw::message).forEach(errors::add);
         return new CertificateState(
-                secondsLeft(now), !refused.isEmpty(), reasonsOf(all), errors, expiring(now, now.plus(early)));
+                secondsLeft(now), !refused.isEmpty(), reasonsOf(all), errors, expiring(now, now.plus(warningPeriod)));
     }
 
     private List<String> expiring(Instant now, Instant until) {
-        List<String> sentences = new ArrayList<>();
+        List<String> messages = new ArrayList<>();
         OwnKey own = loaded.own();
         if (own != null) {
             own.chain().stream()
@@ -196,14 +196,14 @@ public final class Certificates {
                     .filter(each -> each.getNotAfter().toInstant().isBefore(until))
                     .map(each -> files.certificate() + ": the certificate of " + nameAndEnd(each, now)
                             + "; replace the file before it expires; no restart is needed")
-                    .forEach(sentences::add);
+                    .forEach(messages::add);
         }
         loaded.authorities().stream()
                 .filter(each -> each.getNotAfter().toInstant().isBefore(until))
                 .map(each -> files.authorities() + ": the authority " + nameAndEnd(each, now)
                         + "; after that, clients reject the certificates that it signed")
-                .forEach(sentences::add);
-        return sentences;
+                .forEach(messages::add);
+        return messages;
     }
 
     private static String nameAndEnd(X509Certificate certificate, Instant now) {
@@ -214,15 +214,15 @@ public final class Certificates {
     }
 
     private double secondsLeft(Instant now) {
-        LoadedFiles some = loaded;
-        OwnKey own = some.own();
+        LoadedFiles current = loaded;
+        OwnKey own = current.own();
         if (own == null) {
             return Double.NaN;
         }
         Instant end = expiryOf(own.chain().stream());
         var issuer = own.chain().getLast().getIssuerX500Principal();
         // If an authority was renewed under the same name, its latest expiry counts.
-        Instant last = some.authorities().stream()
+        Instant last = current.authorities().stream()
                 .filter(authority -> authority.getSubjectX500Principal().equals(issuer))
                 .map(authority -> authority.getNotAfter().toInstant())
                 .max(Instant::compareTo)

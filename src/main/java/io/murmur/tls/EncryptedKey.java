@@ -117,10 +117,10 @@ final class EncryptedKey {
 
     /// Decrypts the content of a traditional OpenSSL PEM block (RFC 1421).
     ///
-    /// @param how the block's `DEK-Info` header, which has the cipher and the initialization vector
+    /// @param dekInfo the block's `DEK-Info` header, which has the cipher and the initialization vector
     /// @throws GeneralSecurityException if the password is wrong or the cipher is unknown
-    static byte[] decryptTraditional(String how, byte[] encrypted, String password) throws GeneralSecurityException {
-        String[] parts = how.strip().split(",", 2);
+    static byte[] decryptTraditional(String dekInfo, byte[] encrypted, String password) throws GeneralSecurityException {
+        String[] parts = dekInfo.strip().split(",", 2);
         CipherKind cipher = switch (parts[0].strip().toUpperCase(Locale.ROOT)) {
             case "DES-EDE3-CBC" -> CipherKind.TRIPLE_DES;
             case "AES-128-CBC" -> CipherKind.AES_128;

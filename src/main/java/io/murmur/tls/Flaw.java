@@ -2,8 +2,8 @@ package io.murmur.tls;
 
 /// A problem with the certificate of a node.
 ///
-/// @param sentence a message for the operator that says what is wrong and what to do
-public record Flaw(Reason reason, Effect effect, String sentence) {
+/// @param message a message for the operator that says what is wrong and what to do
+public record Flaw(Reason reason, Effect effect, String message) {
 
     /// The kind of problem.
     public enum Reason {

@@ -16,7 +16,7 @@ public final class HandshakeFailure {
     private HandshakeFailure() {}
 
     /// Returns a message for the operator. Returns null if the peer simply disconnected, as some health checks do.
-    public static @Nullable String sentence(Throwable failure) {
+    public static @Nullable String describe(Throwable failure) {
         return switch (failure) {
             // Do not use the exception's message. It contains the received bytes, which may include a password.
             case NotSslRecordException _ -> NO_TLS;

@@ -92,9 +92,9 @@ final class KeyReader {
                     + " -----END PRIVATE KEY-----");
         }
         PemFile.Block key = keys.getFirst();
-        String how = key.header("DEK-Info");
+        String dekInfo = key.header("DEK-Info");
         byte[] content = key.content();
-        return how != null || isEncrypted(file, content) ? decrypted(file, how, content, password) : content;
+        return dekInfo != null || isEncrypted(file, content) ? decrypted(file, dekInfo, content, password) : content;
     }
 
     /// Returns whether `der` is an `EncryptedPrivateKeyInfo`. That format begins with the encryption scheme, and
@@ -114,7 +114,7 @@ final class KeyReader {
         return first.tag() == DerElement.SEQUENCE;
     }
 
-    private static byte[] decrypted(PemFile file, @Nullable String how, byte[] encrypted, @Nullable String password)
+    private static byte[] decrypted(PemFile file, @Nullable String dekInfo, byte[] encrypted, @Nullable String password)
             throws IOException {
         if (password == null) {
             throw new IOException(file + " has an encrypted key: set " + KEY_PASSWORD + ", or " + KEY_PASSWORD
@@ -122,9 +122,9 @@ final class KeyReader {
                     + " -out NEW");
         }
         try {
-            byte[] key = how == null
+            byte[] key = dekInfo == null
                     ? EncryptedKey.decrypt(encrypted, password)
-                    : EncryptedKey.decryptTraditional(how, encrypted, password);
+                    : EncryptedKey.decryptTraditional(dekInfo, encrypted, password);
             // Decrypting with a wrong password may succeed and return garbage, so check that the result is DER.
             var _ = DerElement.read(key).getFirst().parts();
             return key;
@@ -141,11 +141,11 @@ final class KeyReader {
     }
 
     /// Parses `encoded` as the private key that matches a public key. Returns null if it is not that key.
-    private static @Nullable PrivateKey keyOf(PublicKey published, byte[] encoded) {
+    private static @Nullable PrivateKey keyOf(PublicKey publicKey, byte[] encoded) {
         try {
-            PrivateKey key = KeyFactory.getInstance(published.getAlgorithm())
-                    .generatePrivate(new PKCS8EncodedKeySpec(asPkcs8(published, encoded)));
-            return fits(key, published) ? key : null;
+            PrivateKey key = KeyFactory.getInstance(publicKey.getAlgorithm())
+                    .generatePrivate(new PKCS8EncodedKeySpec(asPkcs8(publicKey, encoded)));
+            return fits(key, publicKey) ? key : null;
         } catch (GeneralSecurityException | IOException another) {
             return null;
         }
@@ -153,12 +153,12 @@ final class KeyReader {
 
     /// Converts a key to PKCS#8 if needed. PKCS#8 wraps a key of an older format with its algorithm and curve,
     /// which are taken from the public key.
-    private static byte[] asPkcs8(PublicKey published, byte[] encoded) throws IOException {
+    private static byte[] asPkcs8(PublicKey publicKey, byte[] encoded) throws IOException {
         List<DerElement> parts = DerElement.read(encoded).getFirst().parts();
         if (parts.size() > 1 && parts.get(1).tag() == DerElement.SEQUENCE) {
             return encoded;
         }
-        byte[] algorithm = DerElement.read(published.getEncoded())
+        byte[] algorithm = DerElement.read(publicKey.getEncoded())
                 .getFirst()
                 .parts()
                 .getFirst()
@@ -166,15 +166,15 @@ final class KeyReader {
         return Der.sequence(VERSION_0, algorithm, Der.of(DerElement.BYTES, encoded));
     }
 
-    private static boolean fits(PrivateKey key, PublicKey published) throws GeneralSecurityException {
-        if (key instanceof RSAKey own && published instanceof RSAKey other) {
+    private static boolean fits(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
+        if (key instanceof RSAKey own && publicKey instanceof RSAKey other) {
             return own.getModulus().equals(other.getModulus());
         }
         Signature signature =
                 Signature.getInstance(key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : key.getAlgorithm());
         signature.initSign(key);
         byte[] proof = signature.sign();
-        signature.initVerify(published);
+        signature.initVerify(publicKey);
         return signature.verify(proof);
     }
 

@@ -31,6 +31,6 @@ public record ServerTls(TlsMode mode, TlsMode clientCertificates, Certificates c
 
     /// Creates an engine for a new connection. It also accepts a plain connection if TLS is optional.
     public SSLEngine engine() {
-        return mode == TlsMode.OPTIONAL ? EitherWayEngine.server(tlsEngine()) : tlsEngine();
+        return mode == TlsMode.OPTIONAL ? OptionalTlsEngine.server(tlsEngine()) : tlsEngine();
     }
 }

@@ -25,22 +25,22 @@ public record Address(String host, int port) {
                     + " port 7380.";
 
     /// The HTTP addresses of the nodes of `murmur dev`. Commands try them first if no address is given.
-    public static final List<Address> OF_DEV =
+    public static final List<Address> DEV_NODES =
             List.of(new Address("127.0.0.1", 7101), new Address("127.0.0.1", 7102), new Address("127.0.0.1", 7103));
 
-    private static final int PORT_OF_NODES = 7380;
+    private static final int DEFAULT_HTTP_PORT = 7380;
     private static final int PORT_MAX = 65_535;
 
     /// Returns the addresses at which a node on this machine may listen with the default port: loopback, and every
     /// other IPv4 address of the machine.
     public static List<Address> ofLocalNode() {
         List<Address> addresses = new ArrayList<>();
-        addresses.add(new Address("127.0.0.1", PORT_OF_NODES));
+        addresses.add(new Address("127.0.0.1", DEFAULT_HTTP_PORT));
         try {
             NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
-                    .forEach(address -> addresses.add(new Address(address.getHostAddress(), PORT_OF_NODES)));
+                    .forEach(address -> addresses.add(new Address(address.getHostAddress(), DEFAULT_HTTP_PORT)));
         } catch (SocketException unreadable) {
             // The interfaces cannot be listed, so only the loopback address is returned.
         }
@@ -53,8 +53,8 @@ public record Address(String host, int port) {
     public static Address parse(String text) {
         try {
             URI uri = new URI("http://" + text);
-            boolean bare = uri.getUserInfo() == null && uri.getRawPath().isEmpty() && uri.getRawQuery() == null;
-            if (bare && uri.getHost() != null && uri.getPort() > 0 && uri.getPort() <= PORT_MAX) {
+            boolean hasOnlyHostAndPort = uri.getUserInfo() == null && uri.getRawPath().isEmpty() && uri.getRawQuery() == null;
+            if (hasOnlyHostAndPort && uri.getHost() != null && uri.getPort() > 0 && uri.getPort() <= PORT_MAX) {
                 return new Address(uri.getHost(), uri.getPort());
             }
         } catch (URISyntaxException _) {

@@ -11,9 +11,9 @@ public final class CommandFailed extends Exception {
     /// Creates the exception.
     ///
     /// @param exitCode one of the constants in [ExitCode]
-    /// @param sentence a message that says what happened and what to do
-    public CommandFailed(int exitCode, String sentence) {
-        super(sentence);
+    /// @param message a message that says what happened and what to do
+    public CommandFailed(int exitCode, String message) {
+        super(message);
         this.exitCode = exitCode;
     }
 

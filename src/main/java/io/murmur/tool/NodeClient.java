@@ -22,8 +22,8 @@ public final class NodeClient implements AutoCloseable {
 
     /// The timeout for connecting and for the first response. The JDK counts the TLS handshake as part of
     /// connecting. On a busy machine, the first handshake of a newly started JVM takes seconds.
-    private static final Duration FINDING = Duration.ofSeconds(10);
-    private static final long BYTES_MAX = 64L << 20;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final long RESPONSE_BYTES_MAX = 64L << 20;
     private static final int OK = 200;
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
@@ -48,35 +48,35 @@ public final class NodeClient implements AutoCloseable {
     /// @throws CommandFailed if no node responds. The message gives the result of each attempt.
     public static NodeClient find(NodeHttp http, List<Address> addresses, Duration timeout)
             throws CommandFailed, InterruptedException {
-        HttpClient client = http.client(FINDING);
-        List<String> silent = new ArrayList<>();
+        HttpClient client = http.client(CONNECT_TIMEOUT);
+        List<String> failures = new ArrayList<>();
         for (Address address : addresses) {
             try {
                 HttpResponse<byte[]> response =
-                        send(client, http.request(address, "/status").timeout(FINDING));
+                        send(client, http.request(address, "/status").timeout(CONNECT_TIMEOUT));
                 if (response.statusCode() == OK) {
                     return new NodeClient(http, client, timeout, address, StatusJson.read(response.body()));
                 } else if (response.statusCode() == NodeHttp.UNAUTHORIZED
                         || response.statusCode() == NodeHttp.FORBIDDEN) {
                     client.close();
-                    throw refused(http, address, response);
+                    throw httpError(http, address, response);
                 }
-                silent.add(address + " answers HTTP " + response.statusCode());
-            } catch (ConnectException | HttpTimeoutException nobody) {
-                silent.add("no node responds at " + address);
+                failures.add(address + " answers HTTP " + response.statusCode());
+            } catch (ConnectException | HttpTimeoutException unreachable) {
+                failures.add("no node responds at " + address);
             } catch (IOException failed) {
-                silent.add(address + " does not answer: " + http.reason(failed));
+                failures.add(address + " does not answer: " + http.reason(failed));
             }
         }
         client.close();
         // Some reasons already end with this advice. Print it only once.
         String advice = "; " + Address.ADVICE;
-        throw new CommandFailed(ExitCode.FAILURE, String.join(", ", silent).replace(advice, "") + advice);
+        throw new CommandFailed(ExitCode.FAILURE, String.join(", ", failures).replace(advice, "") + advice);
     }
 
     private static HttpResponse<byte[]> send(HttpClient client, HttpRequest.Builder request)
             throws IOException, InterruptedException {
-        return client.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), BYTES_MAX));
+        return client.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX));
     }
 
     public Address address() {
@@ -107,7 +107,7 @@ public final class NodeClient implements AutoCloseable {
 
     /// A parser for the body of a response.
     @FunctionalInterface
-    public interface AnswerReader<T> {
+    public interface ResponseParser<T> {
 
         /// Parses the body of a response.
         ///
@@ -118,11 +118,11 @@ public final class NodeClient implements AutoCloseable {
     /// Sends a GET request, and parses the response with `reader`.
     ///
     /// @throws CommandFailed if the node does not respond, or the response is an error or malformed
-    public <T> T get(String path, AnswerReader<T> reader) throws CommandFailed, InterruptedException {
+    public <T> T get(String path, ResponseParser<T> reader) throws CommandFailed, InterruptedException {
         try {
             return reader.read(get(path));
-        } catch (IOException garbled) {
-            throw unanswered(garbled);
+        } catch (IOException malformed) {
+            throw noResponseError(malformed);
         }
     }
 
@@ -136,11 +136,11 @@ public final class NodeClient implements AutoCloseable {
     /// Sends a POST request without a body, and parses the response with `reader`.
     ///
     /// @throws CommandFailed if the node does not respond, or the response is an error or malformed
-    public <T> T post(String path, AnswerReader<T> reader) throws CommandFailed, InterruptedException {
+    public <T> T post(String path, ResponseParser<T> reader) throws CommandFailed, InterruptedException {
         try {
             return reader.read(post(path));
-        } catch (IOException garbled) {
-            throw unanswered(garbled);
+        } catch (IOException malformed) {
+            throw noResponseError(malformed);
         }
     }
 
@@ -150,30 +150,30 @@ public final class NodeClient implements AutoCloseable {
             if (response.statusCode() == OK) {
                 return response.body();
             }
-            throw refused(http, address, response);
+            throw httpError(http, address, response);
         } catch (IOException failed) {
-            throw unanswered(failed);
+            throw noResponseError(failed);
         }
     }
 
-    private static CommandFailed refused(NodeHttp http, Address address, HttpResponse<byte[]> response) {
-        String said = new String(response.body(), StandardCharsets.UTF_8).strip();
+    private static CommandFailed httpError(NodeHttp http, Address address, HttpResponse<byte[]> response) {
+        String body = new String(response.body(), StandardCharsets.UTF_8).strip();
         if (response.statusCode() == CONFLICT) {
             // The cluster as a whole has rejected the request, so the message does not name the node.
-            return new CommandFailed(ExitCode.FAILURE, said);
+            return new CommandFailed(ExitCode.FAILURE, body);
         }
-        String advice = said.contains("--user") || said.contains("only from the machine")
+        String advice = body.contains("--user") || body.contains("only from the machine")
                 ? ""
                 : " " + http.advice(response.statusCode());
         if (response.statusCode() == NOT_FOUND) {
             advice = " It may run an earlier version that lacks this command: upgrade all nodes first.";
         }
         return new CommandFailed(
-                ExitCode.FAILURE, (address + " answers HTTP " + response.statusCode() + ": " + said + advice).strip());
+                ExitCode.FAILURE, (address + " answers HTTP " + response.statusCode() + ": " + body + advice).strip());
     }
 
     /// Returns the error for a missing or malformed response.
-    private CommandFailed unanswered(IOException failed) {
+    private CommandFailed noResponseError(IOException failed) {
         return new CommandFailed(
                 ExitCode.FAILURE,
                 address + " gave no answer: " + http.reason(failed)

@@ -29,8 +29,8 @@ public final class Parallel {
                     .map(element -> threads.submit(() -> task.run(element)))
                     .toList();
             List<R> results = new ArrayList<>();
-            for (Future<R> one : running) {
-                results.add(resultOf(one));
+            for (Future<R> future : running) {
+                results.add(resultOf(future));
             }
             return results;
         } finally {

@@ -15,7 +15,7 @@ public final class PortProbe {
     /// Returns the reason why the port cannot be bound, or null if it can be bound.
     ///
     /// @param host an address of this machine
-    public static @Nullable String obstacle(String host, int port) {
+    public static @Nullable String bindError(String host, int port) {
         try (ServerSocket socket = new ServerSocket()) {
             // Nodes set this option too. It ignores the lingering connections of a node that has just stopped.
             socket.setReuseAddress(true);

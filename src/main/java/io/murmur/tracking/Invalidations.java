@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// replaced by one message that invalidates everything.
 public final class Invalidations {
 
-    /// The estimated memory overhead of a queued name. It is lower than in the [WatchTable], so that all keys of a
+    /// The estimated memory overhead of a queued name. It is lower than in the [TrackingTable], so that all keys of a
     /// full table fit into the queues.
     private static final int WEIGHT = 56;
 
@@ -129,8 +129,8 @@ public final class Invalidations {
         account(-bytes);
     }
 
-    private void account(long more) {
-        bytes += more;
-        allBytes.addAndGet(more);
+    private void account(long delta) {
+        bytes += delta;
+        allBytes.addAndGet(delta);
     }
 }

@@ -67,7 +67,7 @@ public final class LeaderlessChanges {
         long nowMillis = tracking.wallMillis();
         long next = Expiry.NEVER;
         for (Sibling sibling : object.siblings()) {
-            long end = sibling.isValue() ? object.endOf(sibling) : Expiry.NEVER;
+            long end = sibling.isValue() ? object.expiryTimeOf(sibling) : Expiry.NEVER;
             next = end > nowMillis ? Math.min(next, end) : next;
         }
         if (next != Expiry.NEVER) {

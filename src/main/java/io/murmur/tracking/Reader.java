@@ -27,7 +27,7 @@ public final class Reader {
     private final SequencedSet<Long> ownWrites = new LinkedHashSet<>();
     private volatile TrackingOptions options;
 
-    /// The destination, or null after tracking has stopped. The [WatchTable] may keep this reader for a long time,
+    /// The destination, or null after tracking has stopped. The [TrackingTable] may keep this reader for a long time,
     /// and must not keep its connection alive.
     private volatile @Nullable Outlet outlet;
 
@@ -63,14 +63,14 @@ public final class Reader {
     }
 
     /// Starts watching keys. Must be called before a read accesses them, and must be followed by [#endRead].
-    public List<Watch> beginRead(List<Value> names) {
+    public List<TrackedKey> beginRead(List<Value> names) {
         return tracking.beginRead(
                 isBroadcast() ? names.stream().filter(options::hasPrefixOf).toList() : names);
     }
 
     /// Ends a read after its reply was written or dropped. Invalidates the keys that have changed since the read
     /// began.
-    public void endRead(List<Watch> watches) {
+    public void endRead(List<TrackedKey> watches) {
         tracking.endRead(this, watches);
     }
 

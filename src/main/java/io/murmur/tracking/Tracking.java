@@ -69,7 +69,7 @@ public final class Tracking {
     private final Feeds feeds;
     private final Coverage coverage = new Coverage();
     private final Set<Reader> readers = new LinkedHashSet<>();
-    private final WatchTable watches = new WatchTable();
+    private final TrackingTable watches = new TrackingTable();
     private final PrefixTable prefixes = new PrefixTable();
     private final Reminders reminders = new Reminders();
     private final Expiries expiries;
@@ -122,7 +122,7 @@ public final class Tracking {
     /// Sets the other members of the cluster, and resets the clients. Called at startup and for each epoch.
     public synchronized void follow(List<NodeId> others) {
         coverage.follow(others);
-        resetUnsure();
+        resetAfterPossibleLoss();
     }
 
     // Changes.
@@ -166,16 +166,16 @@ public final class Tracking {
         TrackingMessage message;
         try {
             message = TrackingMessage.decode(bytes);
-        } catch (MalformedBytes fault) {
+        } catch (MalformedBytes malformed) {
             // Dropping the message is safe, because the next message reveals the gap.
-            LOG.warn("Dropped an invalidation from node {}: {}", from, fault.getMessage());
+            LOG.warn("Dropped an invalidation from node {}: {}", from, malformed.getMessage());
             return;
         }
         Now now = host.now();
         if (message instanceof TrackingMessage.Numbered numbered
                 && coverage.revealsLoss(from, numbered, now)
                 && safeguards.has(Safeguard.RESET_AFTER_GAP)) {
-            resetUnsure();
+            resetAfterPossibleLoss();
         }
         switch (message) {
             case TrackingMessage.Probe probe -> {
@@ -203,21 +203,21 @@ public final class Tracking {
                 // The reader got no invalidation, so it must be notified of the next change.
                 watches.endRead(watches.beginRead(name), reader);
             } else {
-                tell(reader, name);
+                invalidateAndRemind(reader, name);
             }
         }
     }
 
     /// Invalidates a key that the reader has read and that is not tracked for it any more. Schedules a reminder if
     /// the reader needs one.
-    private void tell(Reader reader, Value name) {
+    private void invalidateAndRemind(Reader reader, Value name) {
         reader.invalidate(name);
         if (reader.needsReminders() && safeguards.has(Safeguard.REPEAT_INVALIDATION)) {
             reminders.add(reader, name, host.now());
         }
     }
 
-    private void resetUnsure() {
+    private void resetAfterPossibleLoss() {
         resets += readers.isEmpty() ? 0 : 1;
         reset();
     }
@@ -293,8 +293,8 @@ public final class Tracking {
         }
     }
 
-    synchronized List<Watch> beginRead(List<Value> names) {
-        List<Watch> begun = new ArrayList<>(names.size());
+    synchronized List<TrackedKey> beginRead(List<Value> names) {
+        List<TrackedKey> begun = new ArrayList<>(names.size());
         for (Value name : names) {
             begun.add(watches.beginRead(name));
             evict();
@@ -302,12 +302,12 @@ public final class Tracking {
         return begun;
     }
 
-    synchronized void endRead(Reader reader, List<Watch> begun) {
-        for (Watch watch : begun) {
+    synchronized void endRead(Reader reader, List<TrackedKey> begun) {
+        for (TrackedKey watch : begun) {
             if (!watch.hasEnded) {
                 watches.endRead(watch, reader.isBroadcast() || reader.hasStopped() ? null : reader);
             } else if (safeguards.has(Safeguard.INVALIDATE_AFTER_REPLY)) {
-                tell(reader, watch.name);
+                invalidateAndRemind(reader, watch.name);
             }
         }
         evict();
@@ -346,7 +346,7 @@ public final class Tracking {
             if (resetNanos - staleNanos <= 0
                     && !coverage.reaches(staleNanos)
                     && safeguards.has(Safeguard.RESET_WHILE_SILENT)) {
-                resetUnsure();
+                resetAfterPossibleLoss();
             }
             if (++ticks % TICKS_PER_PROBE == 0) {
                 probe(now);

@@ -58,7 +58,7 @@ public final class FrameDecoder {
     }
 
     public Result decode(Frame frame) {
-        Dropped damage = damageOf(frame);
+        Dropped damage = checkIntegrity(frame);
         if (damage != null) {
             return damage;
         }
@@ -72,8 +72,8 @@ public final class FrameDecoder {
             }
             int sections = in.i32();
             header = FrameHeader.readFrom(in, flags);
-            Dropped misled = misledBy(header, sections);
-            return misled != null ? misled : decodeSections(frame, in, header, sections);
+            Dropped rejected = checkHeader(header, sections);
+            return rejected != null ? rejected : decodeSections(frame, in, header, sections);
         } catch (MalformedBytes malformed) {
             return new Dropped(DropReason.MALFORMED, header, String.valueOf(malformed.getMessage()));
         }
@@ -81,7 +81,7 @@ public final class FrameDecoder {
 
     /// Checks the format, length and checksum of a frame, and returns null if they are valid. The format is checked
     /// first, because a newer format may have its checksum elsewhere.
-    private @Nullable Dropped damageOf(Frame frame) {
+    private @Nullable Dropped checkIntegrity(Frame frame) {
         byte[] bytes = frame.bytes();
         int length = bytes.length;
         if (length == 0 || bytes[0] == 0) {
@@ -108,7 +108,7 @@ public final class FrameDecoder {
 
     /// Checks that the frame is meant for this process and does not have too many messages. Returns null if it
     /// passes.
-    private @Nullable Dropped misledBy(FrameHeader header, int sections) {
+    private @Nullable Dropped checkHeader(FrameHeader header, int sections) {
         Peer target = header.target();
         if (target != null && !header.cluster().equals(cluster)) {
             return dropped(DropReason.FOREIGN_CLUSTER, header, "its cluster is " + header.cluster());

@@ -49,7 +49,7 @@ public final class FrameEncoder {
             }
         }
         sealInto(frames);
-        giveBackBuffer();
+        shrinkBuffer();
         return new EncodedBatch(frames, oversized);
     }
 
@@ -86,7 +86,7 @@ public final class FrameEncoder {
         if (sections == 0) {
             return;
         }
-        out.cut(end);
+        out.truncate(end);
         out.i32At(SECTIONS_AT, sections);
         byte[] bytes = out.toByteArray(0, CHECKSUM_BYTES);
         checksum.reset();
@@ -96,7 +96,7 @@ public final class FrameEncoder {
     }
 
     /// Replaces an oversized buffer, so that one huge message does not hold its memory forever.
-    private void giveBackBuffer() {
+    private void shrinkBuffer() {
         if (out.capacity() > 2 * (long) limits.frameBytesMax()) {
             out = new BytesWriter(BUFFER_BYTES);
         }

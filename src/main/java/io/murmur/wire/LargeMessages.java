@@ -26,7 +26,7 @@ import io.murmur.wire.message.MessageKind;
 public final class LargeMessages {
 
     /// The maximum overhead of a piece in a frame: header, section, transfer id, index, length and checksum.
-    private static final int AROUND_PIECE_BYTES = 256;
+    private static final int PIECE_OVERHEAD_BYTES = 256;
 
     private static final int SCRATCH_BYTES = 16 * 1024;
     private static final int SCRATCH_BYTES_KEPT = 2 << 20;
@@ -40,7 +40,7 @@ public final class LargeMessages {
     ///
     /// @param boot the boot number of this process, as its peers know it
     public LargeMessages(FrameLimits frames, TransferLimits limits, long boot) {
-        int pieceBytesMax = frames.frameBytesMax() - AROUND_PIECE_BYTES;
+        int pieceBytesMax = frames.frameBytesMax() - PIECE_OVERHEAD_BYTES;
         if (limits.pieceBytes() > pieceBytesMax) {
             throw new IllegalArgumentException("murmur.transfer.piece-bytes is " + limits.pieceBytes()
                     + "; it must be at most " + pieceBytesMax + " to fit into a frame");

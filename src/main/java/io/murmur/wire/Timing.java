@@ -42,9 +42,9 @@ public record Timing(int queueMicros, int serviceMicros, int remainingMillis) {
         return new Timing(micros(queueNanos), micros(serviceNanos), remainingMillis);
     }
 
-    /// Returns the timing of a message that is useless after `waitsMillis`, which may be [#UNLIMITED].
-    public static Timing within(int waitsMillis) {
-        return waitsMillis == UNLIMITED ? NONE : new Timing(0, 0, waitsMillis);
+    /// Returns the timing of a message that is useless after `timeoutMillis`, which may be [#UNLIMITED].
+    public static Timing within(int timeoutMillis) {
+        return timeoutMillis == UNLIMITED ? NONE : new Timing(0, 0, timeoutMillis);
     }
 
     /// Returns whether the message has a deadline.

@@ -40,7 +40,7 @@ class AuditTest {
     }
 
     @Test
-    void writesSomeLinesPerSecondAndAddress() {
+    void limitsLogLinesPerSecondAndAddress() {
         for (int i = 0; i < 100; i++) {
             audit.refused(Audit.Reason.PASSWORD, "ann", "10.0.0.1:" + (1000 + i), "AUTH");
         }
@@ -54,7 +54,7 @@ class AuditTest {
     }
 
     @Test
-    void keepsTextOfClientsOnItsLine() {
+    void escapesAndTruncatesClientText() {
         audit.refused(Audit.Reason.PASSWORD, "a\nRefused 'b' \u202e" + "x".repeat(500), "10.0.0.1:7", "AUTH");
         String line = written().getFirst();
         assertFalse(line.contains("\n"), line);

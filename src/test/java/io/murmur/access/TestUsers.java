@@ -9,7 +9,7 @@ import java.util.List;
 /// Creates [Users] that are not persisted, for tests.
 public final class TestUsers {
 
-    private static final Store NOWHERE = new Store() {
+    private static final UserStore NOWHERE = new UserStore() {
         @Override
         public UserTable read() {
             return UserTable.EMPTY;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /// Tests how a node stores, changes and authenticates its users. The store is in memory.
 class UsersTest {
 
-    private static final class MemoryStore implements Store {
+    private static final class MemoryStore implements UserStore {
         private UserTable written = UserTable.EMPTY;
         private final List<UserTable> told = new ArrayList<>();
         private boolean isFull;
@@ -67,14 +67,14 @@ class UsersTest {
     }
 
     @Test
-    void letsEverybodyDoEverythingWithoutSettings() throws Exception {
+    void defaultUserIsUnrestrictedWithoutConfiguration() throws Exception {
         User open = Objects.requireNonNull(logIn(users(), "default", "anything"));
         assertTrue(open.isUnlimited());
         assertEquals("on nopass ~* &* +@all", open.text());
     }
 
     @Test
-    void keepsChangesAndTellsOthers() throws Exception {
+    void persistsChangesAndNotifiesListener() throws Exception {
         Users users = users();
         AtomicInteger noticed = new AtomicInteger();
         users.whenChanged(noticed::incrementAndGet);
@@ -109,7 +109,7 @@ class UsersTest {
 
     /// When a thousand clients reconnect at once, they must not wait for a thousand password hashes.
     @Test
-    void recognisesAPasswordThatWasRight() throws Exception {
+    void cachesVerifiedPassword() throws Exception {
         Users users = users();
         users.edit("ann", List.of("on", ">secret"));
         byte[] right = "secret".getBytes(StandardCharsets.UTF_8);
@@ -121,7 +121,7 @@ class UsersTest {
     }
 
     @Test
-    void leavesConfiguredUsersToTheConfiguration() throws Exception {
+    void rejectsChangesToConfiguredUsers() throws Exception {
         users().edit("ann", List.of("on", "nopass", "+@all"));
         Users users = users(new ConfiguredUser("ann", List.of("on", ">secret", "~*", "+get")));
         assertEquals("-@all +get", Objects.requireNonNull(users.find("ann")).commandRules());
@@ -133,7 +133,7 @@ class UsersTest {
     }
 
     @Test
-    void changesNothingThatCannotBeKept() throws Exception {
+    void rejectsChangeThatCannotBePersisted() throws Exception {
         Users users = users();
         store.isFull = true;
         assertThrows(IOException.class, () -> users.edit("ann", List.of("on")));
@@ -146,7 +146,7 @@ class UsersTest {
     }
 
     @Test
-    void changesAgainAfterTheClockWasSetBack() throws Exception {
+    void appliesChangeAfterClockWasSetBack() throws Exception {
         Users users = users();
         users.edit("ann", List.of("+get"));
         millis.set(5);
@@ -156,7 +156,7 @@ class UsersTest {
     }
 
     @Test
-    void learnsFromOtherNodes() throws Exception {
+    void mergesUsersFromOtherNodes() throws Exception {
         Users users = users();
         Users other = TestUsers.of(List.of());
         other.edit("ann", List.of("on"));
@@ -169,7 +169,7 @@ class UsersTest {
     }
 
     @Test
-    void saysWhatAUserLacks() throws Exception {
+    void reportsMissingPermission() throws Exception {
         Users users = users();
         users.edit("ann", List.of("on", "~a*", "+@read", "+config|get"));
         User ann = Objects.requireNonNull(users.find("ann"));

@@ -89,7 +89,7 @@ final class DueSchedulerTest {
     }
 
     @Test
-    void refusesTimersAfterItsEnd() {
+    void refusesTimersAfterClose() {
         scheduler.close();
         assertThrows(IllegalStateException.class, () -> scheduler.scheduleOnce(SOON, () -> {}, HERE));
     }

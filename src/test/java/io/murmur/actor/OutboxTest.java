@@ -64,7 +64,7 @@ final class OutboxTest {
             return true;
         };
         return new Outbox(
-                new Outbox.Ways(localIdentity, local, peers, (_, message) -> large.add(message), statistics), limits);
+                new Outbox.Routes(localIdentity, local, peers, (_, message) -> large.add(message), statistics), limits);
     }
 
     @AfterAll
@@ -114,7 +114,7 @@ final class OutboxTest {
         peers.replace(Map.of(OTHER, new PeerDirectory.Entry(OTHER_PEER, probe.getRef()::tell)));
         Outbox outbox = outbox(FrameLimits.DEFAULT);
         nanos = 9_000_000;
-        outbox.answer(OTHER, counted(1), new Outbox.Asked(1_000_000, 3_000_000));
+        outbox.answer(OTHER, counted(1), new Outbox.RequestTiming(1_000_000, 3_000_000));
         nanos = 11_000_000;
         outbox.flush();
         FrameDecoder decoder =
@@ -153,7 +153,7 @@ final class OutboxTest {
         TestProbe<Frame> probe = KIT.createTestProbe(Frame.class);
         peers.replace(Map.of(OTHER, new PeerDirectory.Entry(OTHER_PEER, probe.getRef()::tell)));
         Outbox outbox = outbox(new FrameLimits(1024, 10));
-        var row = new ListedRow(Key.ofOwned(new byte[2_000]), 0, ListedRow.Shown.LIVING);
+        var row = new ListedRow(Key.ofOwned(new byte[2_000]), 0, ListedRow.Visibility.LIVING);
         var huge = new ReplicaReply.RowsListed(1, List.of(row), 0, true);
         outbox.send(OTHER, huge);
         outbox.send(OTHER, counted(2));

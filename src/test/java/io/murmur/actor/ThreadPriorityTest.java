@@ -27,7 +27,7 @@ class ThreadPriorityTest {
         int before = nice();
         try (ExecutorService other = Executors.newSingleThreadExecutor()) {
             int lowered = other.submit(() -> {
-                        ThreadPriority.giveWay();
+                        ThreadPriority.lowerForCurrentThread();
                         return nice();
                     })
                     .get();

@@ -23,7 +23,7 @@ class ByteSliceTest {
     }
 
     @Test
-    void refusesRangesBeyondItsEnds() {
+    void rejectsOutOfBoundsRanges() {
         assertThrows(IndexOutOfBoundsException.class, () -> MIDDLE.slice(1, 4));
         assertThrows(IndexOutOfBoundsException.class, () -> MIDDLE.slice(-1, 2));
         assertThrows(IndexOutOfBoundsException.class, () -> ByteSlice.ofOwned(BYTES, 3, 4));

@@ -68,15 +68,15 @@ class BytesWriterTest {
                 pair.copying().i32At(number, -i);
             }
             if (random.nextInt(4) == 0) {
-                pair.sharing().cut(number + Integer.BYTES);
-                pair.copying().cut(number + Integer.BYTES);
+                pair.sharing().truncate(number + Integer.BYTES);
+                pair.copying().truncate(number + Integer.BYTES);
             }
         }
         return pair;
     }
 
     @Test
-    void aLongArrayIsNotCopied() {
+    void doesNotCopyLongArray() {
         byte[] value = new byte[LONG];
         value[7] = 5;
         ByteSlice part = new BytesWriter(8).shared(value).toChain().slice(3, LONG);

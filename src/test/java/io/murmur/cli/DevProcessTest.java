@@ -52,7 +52,7 @@ final class DevProcessTest {
     }
 
     @Test
-    void nodesEndWhenDevIsKilled() throws Exception {
+    void nodesExitWhenDevIsKilled() throws Exception {
         try (Program dev = start()) {
             dev.awaitLine("All 3 nodes are ready.");
             dev.kill();

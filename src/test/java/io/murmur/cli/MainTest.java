@@ -25,7 +25,7 @@ final class MainTest {
     private final StringWriter err = new StringWriter();
 
     @Test
-    void helpNamesTheCommandsAndTheExitCodes() {
+    void helpListsCommandsAndExitCodes() {
         assertEquals(ExitCode.OK, run("--help"));
         for (String part : List.of("node", "dev", "backup", "Exit codes:", "a data directory was refused", "70")) {
             assertTrue(out.toString().contains(part), out::toString);
@@ -39,7 +39,7 @@ final class MainTest {
     }
 
     @Test
-    void asksForACommand() {
+    void requiresCommand() {
         assertEquals(ExitCode.USAGE, run());
         assertTrue(err.toString().contains("Which command?"), err::toString);
     }
@@ -76,7 +76,7 @@ final class MainTest {
     }
 
     @Test
-    void backupRefusesFolderThatIsNoDataDirectory(@TempDir Path folder) {
+    void backupRejectsSourceThatIsNotADataDirectory(@TempDir Path folder) {
         String target = folder.resolve("copy").toString();
         assertEquals(ExitCode.REFUSED, run("backup", "--data", folder.toString(), "--to", target));
         assertEquals(ExitCode.REFUSED, run("backup", "copy", folder.toString(), target));

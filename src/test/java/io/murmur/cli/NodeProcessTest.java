@@ -24,7 +24,7 @@ final class NodeProcessTest {
     private Path folder = Path.of("");
 
     @Test
-    void endsWithZeroAfterSigterm() throws Exception {
+    void exitsWithZeroAfterSigterm() throws Exception {
         try (Program program = Program.start("node", "--config", config("").toString())) {
             program.awaitLine("pretending to be a");
             program.terminate();
@@ -34,7 +34,7 @@ final class NodeProcessTest {
     }
 
     @Test
-    void stopsCleanlyWhenParentEnds() throws Exception {
+    void stopsCleanlyWhenParentExits() throws Exception {
         try (Program program = Program.start("node", "--config", config("").toString(), "--stop-with-parent")) {
             program.awaitLine("pretending to be a");
             program.closeInput();
@@ -60,7 +60,7 @@ final class NodeProcessTest {
     /// The service manager restarts a node unless its exit code is 2 or 3. A restart can help here, because an
     /// operator may be renewing the certificate.
     @Test
-    void isStartedAgainWhenItsCertificateCannotBeRead() throws Exception {
+    void exitCodeAllowsRestartIfCertificateIsUnreadable() throws Exception {
         Path config = config("murmur.tls { clients = required, certificate = n.pem, key = n-key.pem }");
         for (int expected : new int[] {ExitCode.USAGE, ExitCode.FAILURE}) {
             try (Program program = Program.start("node", "--config", config.toString())) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A running [PretendingMurmur] process. Its standard output and standard error are merged. [#close] kills the
+/// A running [MurmurWithFakeNodes] process. Its standard output and standard error are merged. [#close] kills the
 /// process.
 final class Program implements AutoCloseable {
 
@@ -28,7 +28,7 @@ final class Program implements AutoCloseable {
                 "-Xmx64m",
                 "-cp",
                 System.getProperty("java.class.path"),
-                PretendingMurmur.class.getName()));
+                MurmurWithFakeNodes.class.getName()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("MURMUR_"));

@@ -42,7 +42,7 @@ final class ClientSettingsTest {
     }
 
     @Test
-    void letsKeysOfHoconOverrideItsUrl() {
+    void hoconKeysOverrideUrl() {
         ClientSettings settings = ClientSettings.builder()
                 .config(ConfigFactory.parseString(
                         "password = other, url = \"murmur://:secret@db1\", seeds = [a, \"b:1\"], hedge-after = 0"))
@@ -74,14 +74,14 @@ final class ClientSettingsTest {
         murmur://db1?tls-key=key.pem     | must be set together
         murmur://db1?name=a%20b          | without spaces
         """)
-    void namesWhatIsWrongButNoPassword(String url, String part) {
+    void errorNamesProblemWithoutRevealingPassword(String url, String part) {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> of(url)).getMessage();
         assertTrue(message.contains(part) && !message.contains("secret"), message);
     }
 
     @Test
-    void acceptsOrRefusesAnyUrl() {
+    void randomUrlCausesNoUnexpectedException() {
         Random random = new Random(1);
         List<String> pieces = List.of(
                 "db",

@@ -28,7 +28,7 @@ final class FailingNodeTest {
     private static final String ONE = ":1\r\n";
 
     @Test
-    void aPipelineRefusesAllLaterCommandsOnAKeyWithAnUnknownOutcome() throws IOException {
+    void pipelineRejectsLaterCommandsOnKeyAfterUnknownOutcome() throws IOException {
         CompletableFuture<String> first = new CompletableFuture<>();
         try (ScriptedNode node = new ScriptedNode(command -> command.contains("active:a") ? first.join() : null);
                 MurmurClient db = node.connect("")) {
@@ -50,7 +50,7 @@ final class FailingNodeTest {
     }
 
     @Test
-    void anInterruptedThreadReleasesItsLock() throws IOException {
+    void interruptedThreadReleasesItsLock() throws IOException {
         try (ScriptedNode node = new ScriptedNode(command -> command.contains("door") ? ONE : null);
                 MurmurClient db = node.connect("")) {
             Lock lock = db.lock("door", Duration.ofMinutes(5));
@@ -62,7 +62,7 @@ final class FailingNodeTest {
     }
 
     @Test
-    void aLockIsNotReturnedIfItsLeaseMayHaveRunOut() throws IOException {
+    void lockIsNotReturnedIfItsLeaseMayHaveExpired() throws IOException {
         Executor late = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
         try (ScriptedNode node = new ScriptedNode(command -> command.contains("door")
                         ? CompletableFuture.supplyAsync(() -> ONE, late).join()
@@ -73,7 +73,7 @@ final class FailingNodeTest {
     }
 
     @Test
-    void aLockIsLostWhenItsRenewalsFail() throws IOException {
+    void lockIsLostWhenItsRenewalsFail() throws IOException {
         try (ScriptedNode node = new ScriptedNode(command -> switch (command.getFirst()) {
                     case "KV.LOCK", "KV.UNLOCK" -> ONE;
                     case "KV.RENEW" -> ScriptedNode.HANG_UP;
@@ -97,7 +97,7 @@ final class FailingNodeTest {
 
     /// The silent connection stays open, and the node replies to health checks on another connection.
     @Test
-    void aCachedValueEndsWhenItsConnectionFallsSilent() throws Exception {
+    void cachedValueIsNotUsedAfterItsConnectionGoesSilent() throws Exception {
         Set<Thread> silent = ConcurrentHashMap.newKeySet();
         CompletableFuture<String> end = new CompletableFuture<>();
         try (ScriptedNode node = new ScriptedNode(command -> {
@@ -120,7 +120,7 @@ final class FailingNodeTest {
     }
 
     @Test
-    void aReplyWithoutACommandIsNotGivenToTheNextCall() throws Exception {
+    void unsolicitedReplyIsNotGivenToNextCall() throws Exception {
         try (ScriptedNode node = new ScriptedNode(command -> command.contains("twice") ? "+one\r\n+two\r\n" : null);
                 MurmurClient db = node.connect("")) {
             assertEquals("one", db.get("twice"));
@@ -129,7 +129,7 @@ final class FailingNodeTest {
     }
 
     @Test
-    void refusesNullWhereItWouldFailLaterOrBecomeText() throws IOException {
+    void rejectsNullArgumentsImmediately() throws IOException {
         try (ScriptedNode node = new ScriptedNode(_ -> null);
                 MurmurClient db = node.connect("")) {
             Keys<String> keys = db.keys("names:", Codec.json(String.class));

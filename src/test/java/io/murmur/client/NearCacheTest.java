@@ -48,11 +48,11 @@ final class NearCacheTest {
 
     @Test
     void doesNotStoreATracedRead() {
-        assertNull(cache.before(new Request(GET.commands(), false, Request.ANY_LANE, null, null, true)));
+        assertNull(cache.before(new Request(GET.commands(), false, Request.ANY_CONNECTION, null, null, true)));
     }
 
     @Test
-    void dropsWhatWasReadDuringAnOwnWrite() {
+    void dropsValueReadDuringOwnWrite() {
         Request write = Request.of(Command.of("SET", "key", "new"));
         Object ofWrite = cache.before(write);
         answer(GET, cache.before(GET), "old");
@@ -61,7 +61,7 @@ final class NearCacheTest {
     }
 
     @Test
-    void usesNoReplyThatIsOldOrWhoseConnectionIsSilent() {
+    void ignoresEntryIfTooOldOrConnectionIsSilent() {
         answer(GET, cache.before(GET), "value");
         assertNull(cache.find(GET.command(), System.nanoTime() + AGE_NANOS));
         assertEquals("value", found(GET));

@@ -103,7 +103,7 @@ final class SecureNodeTest {
 
     /// The timeout is so short that some calls time out while they are in flight.
     @Test
-    void countsARetriedUnknownWriteOnce() {
+    void writeRetriedAfterUnknownOutcomeIsAppliedOnce() {
         String script = "for i = 1, 300000 do end return redis.call('INCR', KEYS[1])";
         long count = 0;
         int unknown = 0;

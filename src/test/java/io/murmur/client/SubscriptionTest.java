@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class SubscriptionTest {
     @Test
-    void reportsEachGapAfterTheMessagesBeforeItAndSurvivesItsSubscriber() {
+    void reportsGapsInOrderAndSurvivesSubscriberExceptions() {
         List<String> heard = new ArrayList<>();
         Deque<Runnable> tasks = new ArrayDeque<>();
         Subscriber subscriber = new Subscriber() {

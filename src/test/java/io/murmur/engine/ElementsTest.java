@@ -50,7 +50,7 @@ final class ElementsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void keepsWhatAListWouldKeep(int seed) {
+    void matchesListModel(int seed) {
         Random random = new Random(seed);
         boolean isNamed = seed % 2 == 0;
         List<Value> model = new ArrayList<>();
@@ -99,7 +99,7 @@ final class ElementsTest {
     }
 
     @Test
-    void writesLittleForOneChangeInAMillion() {
+    void writesFewBytesForOneChangeInAMillionElements() {
         fill(1_000_000);
         for (String command :
                 List.of("LPUSH key a", "RPOP key", "LSET key 500000 b", "RENAME key other", "DEL other")) {
@@ -119,7 +119,7 @@ final class ElementsTest {
                 "LTRIM key 7 9",
                 "SUNIONSTORE key none"
             })
-    void leavesNoPageBehindAndSparesCopies(String command) {
+    void leaksNoPagesAndLeavesCopiesIntact(String command) {
         fill(5_000);
         keys.run("SET", "small", "text");
         keys.run("COPY", "key", "copy");
@@ -134,7 +134,7 @@ final class ElementsTest {
     }
 
     @Test
-    void scansEachLastingMemberOnceWhileOthersComeAndGo() {
+    void scansEachStableMemberOnceDuringChanges() {
         List<String> lasting =
                 IntStream.range(1_000, 2_000).mapToObj(i -> "m" + i).toList();
         lasting.forEach(member -> keys.run("ZADD", "key", "1", member));
@@ -142,9 +142,9 @@ final class ElementsTest {
         String cursor = "0";
         int pages = 0;
         do {
-            List<Reply> page = ((Reply.Listing) keys.run("ZSCAN", "key", cursor)).elements();
+            List<Reply> page = ((Reply.Array) keys.run("ZSCAN", "key", cursor)).elements();
             cursor = page.getFirst().toString();
-            ((Reply.Listing) page.getLast()).elements().forEach(one -> found.add(one.toString()));
+            ((Reply.Array) page.getLast()).elements().forEach(one -> found.add(one.toString()));
             keys.run("ZADD", "key", "0", "other" + pages++);
             keys.run("ZREM", "key", "other" + (pages - 20));
         } while (!cursor.equals("0"));
@@ -155,24 +155,24 @@ final class ElementsTest {
     }
 
     @Test
-    void drawsDifferentMembersAndNoMoreThanHaveRoom() {
+    void drawsDistinctMembersWithinMemoryLimit() {
         keys.run("SADD", "key", "a", "b", "c", "d", "e");
         Set<Set<Reply>> draws = new HashSet<>();
         IntStream.range(0, 200)
-                .forEach(_ -> draws.add(Set.copyOf(((Reply.Listing) keys.run("SRANDMEMBER", "key", "3")).elements())));
+                .forEach(_ -> draws.add(Set.copyOf(((Reply.Array) keys.run("SRANDMEMBER", "key", "3")).elements())));
         assertEquals(Collections.nCopies(10, 3), draws.stream().map(Set::size).toList());
         assertThrows(Aborted.class, () -> keys.run("SRANDMEMBER", "key", "-9000000000"));
     }
 
     @Test
-    void showsFieldsInTheOrderInWhichTheyCame() {
+    void listsFieldsInInsertionOrder() {
         keys.run("HSET", "key", "z", "1", "a", "2", "m", "3", "z", "4");
         assertEquals(Reply.texts(List.of("4", "2", "3")), keys.run("HVALS", "key"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"RPUSH key", "LPUSH key", "HSET key f#", "XADD key * f"})
-    void doesNotWriteLongNeighboursAgain(String command) {
+    void doesNotRewriteLongNeighbours(String command) {
         for (int i = 0; i < 20; i++) {
             int length = i < 10 ? 100_000 : 1;
             keys.run((command.replace("#", "" + i) + " " + "x".repeat(length)).split(" ", -1));
@@ -182,7 +182,7 @@ final class ElementsTest {
     }
 
     @Test
-    void countsAPageOnceThatAScriptChangesOften() {
+    void countsRepeatedlyChangedPageOnce() {
         fill(1_000);
         Workspace open = keys.open();
         long room = open.gatherableBytes();
@@ -199,7 +199,7 @@ final class ElementsTest {
         fill(10_000);
         assertEquals(
                 100_000,
-                (double) ((Reply.Whole) keys.run("MEMORY", "USAGE", "key", "SAMPLES", samples)).value(),
+                (double) ((Reply.Int) keys.run("MEMORY", "USAGE", "key", "SAMPLES", samples)).value(),
                 10_000);
     }
 
@@ -239,9 +239,9 @@ final class ElementsTest {
         long deleted = 0;
         List<Reply> reply = List.of(Replies.ZERO, Replies.ZERO);
         while (reply.size() == 2) {
-            String hash = "" + ((Reply.Whole) reply.getLast()).value();
-            reply = ((Reply.Listing) keys.run(ListingCommands.FLUSH_PAGE, hash)).elements();
-            deleted += ((Reply.Whole) reply.getFirst()).value();
+            String hash = "" + ((Reply.Int) reply.getLast()).value();
+            reply = ((Reply.Array) keys.run(ListingCommands.FLUSH_PAGE, hash)).elements();
+            deleted += ((Reply.Int) reply.getFirst()).value();
             assertEquals(List.of(), keys.last().notices());
         }
         assertEquals(2_501, deleted);

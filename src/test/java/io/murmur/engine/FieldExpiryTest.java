@@ -59,9 +59,9 @@ final class FieldExpiryTest {
             case Reply.Failure(var code, var message) -> "-" + code + " " + message;
             case Reply.Simple(var text) -> text;
             case Reply.Bulk bulk -> Value.ofOwned(bulk.bytes()).toString();
-            case Reply.Listing(var all) -> shown(all).toString();
-            case Reply.Pairs(var all) -> shown(all).toString();
-            case Reply.Whole(var number) -> Long.toString(number);
+            case Reply.Array(var all) -> shown(all).toString();
+            case Reply.Map(var all) -> shown(all).toString();
+            case Reply.Int(var number) -> Long.toString(number);
             default -> "nil";
         };
     }
@@ -71,7 +71,7 @@ final class FieldExpiryTest {
     }
 
     private List<String> list(String command) {
-        return shown(((Reply.Listing) reply(command)).elements());
+        return shown(((Reply.Array) reply(command)).elements());
     }
 
     private String events() {
@@ -95,7 +95,7 @@ final class FieldExpiryTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/redis/field-expiry.csv", delimiter = '|', quoteCharacter = '\'')
-    void answersAsRedis8Does(String command, String reply, String events, String times) {
+    void repliesMatchRedis8(String command, String reply, String events, String times) {
         run("SET s x");
         run("HSET h a 1 b 2");
         run("HPEXPIREAT h 4102444800001 FIELDS 1 a");
@@ -105,7 +105,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void removesAFieldAtItsTimeAndTheKeyWithItsLastField() {
+    void removesExpiredFieldsAndDeletesKeyWithLastField() {
         run("HSET h a 1 b 2");
         run("HPEXPIRE h 1500 FIELDS 1 a");
         run("HEXPIRE h 3 FIELDS 1 b");
@@ -148,7 +148,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void restoresNoFieldThatHasExpired() {
+    void doesNotRestoreExpiredFields() {
         run("HSETEX h PX 10 FIELDS 1 a 1");
         run("HSETEX h PX 20 FIELDS 1 b 2");
         byte[] payload = ((Reply.Bulk) reply("DUMP h")).bytes();
@@ -186,7 +186,7 @@ final class FieldExpiryTest {
 
     /// Cross-group transactions and backups have this read-only view of the rows.
     @Test
-    void dumpsOnlyLiveFieldsWhereItMayNotRemoveTheOthers() {
+    void dumpsOnlyLiveFieldsFromReadOnlyView() {
         run("HSETEX h PX 10 " + fields(0, 500, " v"));
         run("HSETEX h PX 20 FIELDS 1 stays v");
         Workspace before = keys.open();
@@ -242,7 +242,7 @@ final class FieldExpiryTest {
 
     /// Earlier releases read rows of kind 3, and refuse those of kind 4.
     @Test
-    void storesNothingNewUntilAllNodesCanReadIt() {
+    void doesNotWriteNewFormatUntilAllNodesCanReadIt() {
         run("HSETEX source EX 9 FIELDS 1 a 1");
         byte[] payload = ((Reply.Bulk) reply("DUMP source")).bytes();
         run("HSET h a 1");

@@ -55,7 +55,7 @@ final class LargeStringsTest {
     }
 
     private long number(Object... words) {
-        return assertInstanceOf(Reply.Whole.class, run(words)).value();
+        return assertInstanceOf(Reply.Int.class, run(words)).value();
     }
 
     private byte[] noise(int length) {
@@ -116,7 +116,7 @@ final class LargeStringsTest {
                 int before = byteAt(at) << 8 | byteAt(at + 1);
                 overwrite(at, field);
                 assertEquals(
-                        Reply.listing(Reply.number(before)),
+                        Reply.array(Reply.number(before)),
                         run("BITFIELD", "s", "SET", "u16", 8 * at, byteAt(at) << 8 | byteAt(at + 1)));
             }
             case 5, 6, 7 -> {
@@ -240,7 +240,7 @@ final class LargeStringsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET s", "GETDEL s", "GETRANGE s 0 -1", "MGET s", "DUMP s", "BITOP NOT t s", "LCS s s"})
-    void namesTheLimitOfWhatIsReadAtOnce(String command) {
+    void errorNamesReadSizeLimit(String command) {
         run("SETRANGE", "s", 16 * MIB - 1, "x");
         assertEquals(16 * MIB, bytes("GET", "s").length);
         run("APPEND", "s", "x");
@@ -249,20 +249,20 @@ final class LargeStringsTest {
     }
 
     @Test
-    void isAStringForCommandsOnAnyKey() {
+    void genericCommandsTreatChunkedValueAsString() {
         byte[] text = noise(130 * KIB);
         run("SET", "w1", text);
         run("RPUSH", "list", "1");
-        assertEquals(Reply.listing(Reply.bulk(text), Replies.NULL), run("SORT", "list", "GET", "w*", "GET", "w*->f"));
+        assertEquals(Reply.array(Reply.bulk(text), Replies.NULL), run("SORT", "list", "GET", "w*", "GET", "w*->f"));
         assertEquals(Reply.bulk("raw"), run("OBJECT", "ENCODING", "w1"));
         assertEquals(text.length, (double) number("MEMORY", "USAGE", "w1", "SAMPLES", 0), KIB);
-        assertEquals(Reply.listing(Reply.bulk("0"), Reply.texts(List.of("w1"))), run("SCAN", 0, "TYPE", "string"));
+        assertEquals(Reply.array(Reply.bulk("0"), Reply.texts(List.of("w1"))), run("SCAN", 0, "TYPE", "string"));
         run("SET", "short", Arrays.copyOf(text, 5));
         assertEquals(5, number("LCS", "w1", "short", "LEN"));
     }
 
     @Test
-    void writesOnlyWhatEarlierReleasesReadUntilAllNodesAreUpgraded() {
+    void writesOldFormatUntilAllNodesAreUpgraded() {
         keys.splitStrings(false);
         run("SET", "s", noise(MIB));
         run("SETBIT", "s", 8 * 2 * MIB, 1);
@@ -295,7 +295,7 @@ final class LargeStringsTest {
     }
 
     @Test
-    void countsAStringOnceThatIsSplitWhenItIsRenamed() {
+    void countsStringOnceWhenRenameSplitsIt() {
         keys.splitStrings(false);
         run("SET", "s", noise(17 * MIB));
         keys.splitStrings(true);

@@ -4,7 +4,7 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// An engine with its keys in a map, and all keyspace events switched on.
-public final class MemoryKeys implements Surroundings {
+public final class MemoryKeys implements CommandEnvironment {
     private final Engine engine;
     private final TreeMap<Key, Item> rows = new TreeMap<>();
     private final SplittableRandom random = new SplittableRandom(1);

@@ -59,7 +59,7 @@ final class RefusalsTest {
                 "PFADD k a b c",
                 "XADD k 1 a 1;XADD k 2 a 2;XADD k 300 b 1 c 2;XGROUP CREATE k g 0;XREADGROUP GROUP g c STREAMS k >"
             })
-    void restoresADamagedPayloadWholeOrNotAtAll(String commands) {
+    void restoresDamagedPayloadCompletelyOrNotAtAll(String commands) {
         List.of(commands.split(";", -1)).forEach(this::run);
         byte[] intact = ((Reply.Bulk) run("DUMP k")).bytes();
         Random random = new Random(1);

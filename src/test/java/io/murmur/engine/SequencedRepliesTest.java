@@ -96,16 +96,16 @@ final class SequencedRepliesTest {
     }
 
     @Test
-    void settlesOnlyAnOperationThatHasNotEnded() {
+    void settlesOnlyUnfinishedOperation() {
         once(1, "INCR", "n");
-        assertEquals(Reply.number(1), run(operation(1, "INCR", "n").settling(new byte[0], Replies.NO_LISTING)));
-        assertEquals(Replies.NO_LISTING, run(operation(2, "INCR", "n").settling(new byte[0], Replies.NO_LISTING)));
-        assertEquals(Replies.NO_LISTING, once(2, "INCR", "n"));
+        assertEquals(Reply.number(1), run(operation(1, "INCR", "n").settling(new byte[0], Replies.NULL_ARRAY)));
+        assertEquals(Replies.NULL_ARRAY, run(operation(2, "INCR", "n").settling(new byte[0], Replies.NULL_ARRAY)));
+        assertEquals(Replies.NULL_ARRAY, once(2, "INCR", "n"));
         assertEquals(Reply.bulk("1"), run(Request.of("GET", "n")));
     }
 
     @Test
-    void keepsAReplyForAnHourAndMovesItsExpiryOnceAMinute() {
+    void keepsReplyForAnHourAndExtendsExpiryOnceAMinute() {
         Set<Long> ends = new TreeSet<>();
         for (; millis < 2 * MINUTE; millis += 1_000) {
             once(millis, "INCR", "n");

@@ -54,9 +54,9 @@ final class StreamsTest {
     }
 
     @Test
-    void waitsForWhatComesAfterTheFirstAttempt() {
+    void blockingReadWaitsForEntriesAddedAfterFirstAttempt() {
         fill(2);
-        assertEquals(Replies.NO_LISTING, run("XREAD BLOCK 50 STREAMS s none $ $"));
+        assertEquals(Replies.NULL_ARRAY, run("XREAD BLOCK 50 STREAMS s none $ $"));
         Blocked wait = Objects.requireNonNull(keys.last().takeBlocked());
         assertEquals(List.of(Key.of("s"), Key.of("none")), wait.keys());
         assertEquals(50, wait.timeoutMillis());
@@ -74,18 +74,18 @@ final class StreamsTest {
     }
 
     @Test
-    void tellsWhetherAConsumerEverGotAnEntry() {
+    void reportsWhetherConsumerEverReceivedAnEntry() {
         fill(1);
         run("XGROUP CREATECONSUMER s g c");
         assertEquals(Reply.number(-1), firstField("XINFO CONSUMERS s g", "inactive"));
 
         run("XREADGROUP GROUP g c STREAMS s >");
-        assertTrue(((Reply.Whole) firstField("XINFO CONSUMERS s g", "inactive")).value() >= 0);
+        assertTrue(((Reply.Int) firstField("XINFO CONSUMERS s g", "inactive")).value() >= 0);
     }
 
     /// Redis 7.2 reads this format but cannot write it, so the comparison with Redis does not cover it.
     @Test
-    void infersWhatAGroupHasReadFromAPayloadOfRedis6() {
+    void infersEntriesReadFromRedis6Payload() {
         for (int lastRead = 0; lastRead <= 4; lastRead++) {
             keys.run(MemoryKeys.restoring("s", payloadOfRedis6(lastRead)), Client.in(0));
             run("XADD s 9 job 9");
@@ -115,12 +115,12 @@ final class StreamsTest {
 
     private Reply firstField(String command, String name) {
         List<Reply> fields =
-                ((Reply.Pairs) ((Reply.Listing) run(command)).elements().getFirst()).elements();
+                ((Reply.Map) ((Reply.Array) run(command)).elements().getFirst()).elements();
         return fields.get(fields.indexOf(Reply.bulk(name)) + 1);
     }
 
     @Test
-    void trimsRoughlyInHundredsAlsoAfterARestore() {
+    void approximateTrimRemovesBlocksOf100AfterRestore() {
         fill(450);
         keys.run(MemoryKeys.restoring("s", ((Reply.Bulk) run("DUMP s")).bytes()), Client.in(0));
         assertEquals(Reply.number(100), run("XTRIM s MAXLEN ~ 10 LIMIT 199"));
@@ -130,7 +130,7 @@ final class StreamsTest {
     }
 
     @Test
-    void stopsBeforeALongNameInEachPendingEntryFillsTheHeap() {
+    void abortsBeforeLongConsumerNameExhaustsHeap() {
         fill(5_000);
         assertThrows(Aborted.class, () -> run("XREADGROUP GROUP g " + "c".repeat(1 << 20) + " STREAMS s >"));
     }

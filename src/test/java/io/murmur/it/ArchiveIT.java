@@ -60,7 +60,7 @@ final class ArchiveIT {
     }
 
     @Test
-    void findsTheIncludesOfAFileThatIsNamedWithoutAFolder() throws Exception {
+    void resolvesIncludesOfFileGivenWithoutDirectory() throws Exception {
         Files.writeString(folder.resolve("name.conf"), "murmur.node.name = included");
         Files.writeString(folder.resolve("murmur.conf"), "include \"name.conf\"");
         String line = "cd \"$0\" && \"$1\" config print murmur.conf";
@@ -76,7 +76,7 @@ final class ArchiveIT {
     /// Runs the second and third steps of the installation page. The directories of the first machine are replaced
     /// by paths in this test's directory.
     @Test
-    void makesAProtectedNodeWithTheLinesOfTheInstallationPage() throws Exception {
+    void installationPageProducesValidSecureConfiguration() throws Exception {
         Path etc = Files.createDirectory(folder.resolve("etc"));
         String lines = Pattern.compile("(?ms)^   ```\n(.*?)^   ```$")
                 .matcher(Files.readString(home.resolve("src/docs/installation.md")))
@@ -103,7 +103,7 @@ final class ArchiveIT {
     }
 
     @Test
-    void holdsTheLicencesOfItsLibraries() throws IOException {
+    void containsThirdPartyLicences() throws IOException {
         String licences = Files.readString(home.resolve("THIRD-PARTY.txt"));
         assertTrue(licences.contains("org.rocksdb:rocksdbjni"), licences);
         assertTrue(licences.contains("org.apache.pekko:pekko-cluster-typed"), licences);

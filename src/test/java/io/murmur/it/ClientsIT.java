@@ -118,7 +118,7 @@ final class ClientsIT {
     }
 
     @Test
-    void lastWriterWinsIfNamespaceSaysSo() throws Exception {
+    void lastWriterWinsIfConfiguredForNamespace() throws Exception {
         Path cli = Tools.installed("redis-cli");
         String nothing = contextOf(Tools.output(cli, "-p", port(0), "KV.GET", "last:a"));
         Tools.output(cli, "-p", port(0), "KV.SET", "last:a", "early", "CONTEXT", nothing);
@@ -138,7 +138,7 @@ final class ClientsIT {
     }
 
     @Test
-    void repeatedWriteTakesEffectOnce() throws Exception {
+    void retriedWriteTakesEffectOnce() throws Exception {
         Path cli = Tools.installed("redis-cli");
         String id = "00000000000000aa" + "0".repeat(15) + "1";
         Tools.output(cli, "-p", port(0), "KV.SET", "once", "first", "ID", id, "FIRST");

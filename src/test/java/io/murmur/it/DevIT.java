@@ -62,7 +62,7 @@ final class DevIT {
     private static boolean isFree(int base) {
         return IntStream.of(0, 100, 200, 300)
                 .flatMap(offset -> IntStream.rangeClosed(0, 3).map(node -> base + offset + node))
-                .allMatch(port -> PortProbe.obstacle(HOST, port) == null && Ports.claim(port));
+                .allMatch(port -> PortProbe.bindError(HOST, port) == null && Ports.claim(port));
     }
 
     private Process start(String log, String... command) throws IOException {

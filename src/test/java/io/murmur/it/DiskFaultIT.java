@@ -74,7 +74,7 @@ final class DiskFaultIT {
     }
 
     @Test
-    void acknowledgesNothingAndEndsWhenSyncFails() throws Exception {
+    void exitsWithoutAcknowledgingWhenSyncFails() throws Exception {
         breakSyncs("sync_fail=" + EIO);
         assertThrows(IOException.class, () -> call("SET", "lost", "v"));
         nodes.assertEnds(first, "first", EXIT_HALTED);
@@ -84,7 +84,7 @@ final class DiskFaultIT {
 
     /// The node cannot flush its writes. It must report the problem and exit, instead of waiting forever.
     @Test
-    void endsInTimeWhenDiskHangs() throws Exception {
+    void exitsInTimeWhenDiskHangs() throws Exception {
         breakSyncs("sync_hang=1");
         assertThrows(IOException.class, () -> call("SET", "waits", "v"));
         assertEquals("v", call("GET", "kept"));

@@ -44,7 +44,7 @@ final class GoldenDataDirectoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "1-types", "1-users"})
-    void answersAsVersionThatWroteIt(String name) throws Exception {
+    void repliesMatchVersionThatWroteTheData(String name) throws Exception {
         Path cli = Tools.installed("redis-cli");
         Path dataDirectory = unpack(GOLDEN.resolve(name + ".zip"));
         SingleNode node = SingleNode.on(dataDirectory);
@@ -63,13 +63,13 @@ final class GoldenDataDirectoryIT {
     }
 
     @Test
-    void raftNodeAnswersAsVersionThatWroteIt() throws Exception {
+    void raftNodeRepliesMatchVersionThatWroteTheData() throws Exception {
         assertRaftDialogue("2-raft", "raft.conf", Map.of(), List.of(unpack(GOLDEN.resolve("2-raft.zip"))));
     }
 
     /// The third node was killed before the others, so it has to catch up from their logs.
     @Test
-    void raftClusterAnswersAsVersionThatWroteIt() throws Exception {
+    void raftClusterRepliesMatchVersionThatWroteTheData() throws Exception {
         Path all = unpack(GOLDEN.resolve("2-raft-cluster.zip"));
         assertRaftDialogue(
                 "2-raft-cluster",
@@ -81,7 +81,7 @@ final class GoldenDataDirectoryIT {
     /// Release 520e5395 was killed with four blocked two-phase transactions. The test sets the clocks to shortly
     /// after that time, because the stored replies of `KV.ONCE` expire.
     @Test
-    void clusterWithAllProtocolsAnswersAsVersionThatWroteIt() throws Exception {
+    void repliesOfAllProtocolsMatchVersionThatWroteTheData() throws Exception {
         assumeTrue(ShiftedClock.isPossible(), "libfaketime is not installed");
         Path all = unpack(GOLDEN.resolve("3-all.zip"));
         assertRaftDialogue(

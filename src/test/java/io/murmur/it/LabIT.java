@@ -64,7 +64,7 @@ final class LabIT {
     }
 
     @Test
-    void findsTheKnownResultsAndWritesAReportThatKeepsKeysText() throws Exception {
+    void findsExpectedResultsAndEscapesKeysInReport() throws Exception {
         Process lab = start("--profile", "usa", "--connections", "8", "--key", MARKUP);
         assertEquals(0, lab.waitFor(), () -> text("out") + text("err"));
         assertEquals(List.of(), Directories.entriesOf(folder.resolve("data")));

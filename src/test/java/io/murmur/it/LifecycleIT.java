@@ -36,7 +36,7 @@ final class LifecycleIT {
 
     /// Runs the nodes with the default options of the JVM, as users do.
     @Test
-    void keepsDataAfterSigtermAndServesUntilClientsGoElsewhere() throws Exception {
+    void keepsDataAfterSigtermAndServesWhileDraining() throws Exception {
         nodes = new NodeRuns(folder, Map.of());
         Path cli = Tools.installed("redis-cli");
         SingleNode node = SingleNode.on(folder.resolve("data"));
@@ -88,7 +88,7 @@ final class LifecycleIT {
     }
 
     @Test
-    void nodeWithoutPeersSaysWhatItWaitsFor() throws Exception {
+    void nodeWithoutPeersReportsWhyItIsNotReady() throws Exception {
         SingleNode node = SingleNode.of(folder.resolve("data"), 3);
         Process process = nodes.start("alone", nodes.configure("alone", node));
         Tools.await("it says what it waits for", 60, () -> node.health().contains("waiting for"));

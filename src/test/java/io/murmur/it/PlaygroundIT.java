@@ -106,7 +106,7 @@ final class PlaygroundIT {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
-    void playsBothSidesWriteWithAKeyThatLooksLikeMarkup() throws Exception {
+    void playsWritesOnBothSidesStoryWithMarkupInKey() throws Exception {
         browser().click("[data-cell]");
         browser().evaluate("document.querySelector('input').value = '" + MARKUP + "'");
         browser().evaluate("document.querySelector('form').requestSubmit()");
@@ -126,7 +126,7 @@ final class PlaygroundIT {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
-    void playsTheLeaderIsCutOff() throws Exception {
+    void playsIsolatedLeaderStory() throws Exception {
         play(
                 2,
                 "the same value in raft and paxos",
@@ -138,7 +138,7 @@ final class PlaygroundIT {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
-    void playsTheCoordinatorDies() throws Exception {
+    void playsCoordinatorCrashStory() throws Exception {
         play(
                 3,
                 "the same value in two-phase and three-phase",
@@ -162,7 +162,7 @@ final class PlaygroundIT {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
-    void letsNoOtherPageInjectAFaultAndNoNodeServeThePlayground() throws Exception {
+    void otherOriginsCannotInjectFaultsAndNodesDoNotServePlayground() throws Exception {
         String kill = "playground/kill?node=0";
         String ofNode = "http://127.0.0.1:" + (basePort + 101) + "/";
         // This page has a different origin, and no content security policy that would block the requests.

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.RespClient;
 import io.murmur.shard.CorruptRows;
-import io.murmur.storage.Backup;
+import io.murmur.storage.OfflineCopy;
 import io.murmur.storage.rows.RowFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ final class RaftBackupIT {
             fleet.kill(0);
 
             CorruptRows.changeEveryTable(data.resolve(RowFiles.PARTITIONS));
-            String refusal = Backup.copy(data, folder.resolve("second")).toString();
+            String refusal = OfflineCopy.copy(data, folder.resolve("second")).toString();
             assertTrue(refusal.contains("the rows of raft namespaces cannot be read"), refusal);
 
             Files.move(data, folder.resolve("newer"));

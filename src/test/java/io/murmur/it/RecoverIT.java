@@ -35,7 +35,7 @@ final class RecoverIT {
     private Path folder;
 
     @Test
-    void eachWayOutWorks() throws Exception {
+    void everySuggestedFixWorks() throws Exception {
         try (MurmurFleet fleet = new MurmurFleet(Tools.MURMUR, folder, MurmurFleet.SHORT_LIVED)) {
             for (int node = 0; node < fleet.size(); node++) {
                 fleet.start(node);
@@ -94,7 +94,7 @@ final class RecoverIT {
     }
 
     private static void assertSaid(MurmurFleet fleet, int node, String... parts) throws IOException {
-        String words = fleet.lastWords(node);
+        String words = fleet.logTail(node);
         for (String part : parts) {
             assertTrue(words.contains(part), words);
         }

@@ -70,7 +70,7 @@ final class RestoredCopyIT {
 
     /// The copy can reach neither the original node nor any other node.
     @Test
-    void theCopyOfARunningNodeDecidesNothingByItself() throws Exception {
+    void isolatedCopyOfRunningNodeRejectsCommands() throws Exception {
         try (MurmurFleet fleet = new MurmurFleet(Tools.MURMUR, folder, MurmurFleet.SHORT_LIVED, ASYNCHRONOUS);
                 MurmurFleet elsewhere =
                         new MurmurFleet(Tools.MURMUR, folder.resolve("elsewhere"), MurmurFleet.SHORT_LIVED, QUICK)) {
@@ -122,14 +122,14 @@ final class RestoredCopyIT {
 
     private static boolean hasCaughtUp(MurmurFleet fleet) {
         try {
-            return fleet.lastWords(0).contains("serves reads and acknowledges writes again");
+            return fleet.logTail(0).contains("serves reads and acknowledges writes again");
         } catch (IOException unreadable) {
             return false;
         }
     }
 
     private static void assertSaid(MurmurFleet fleet, String sentence) throws IOException {
-        String words = fleet.lastWords(0);
+        String words = fleet.logTail(0);
         assertTrue(words.contains(sentence), words);
     }
 

@@ -21,7 +21,7 @@ final class AlertsTest {
     private static final String RULES_FROM = "\nspec:\n";
 
     @Test
-    void firesRaftAlertsOnlyForLastingTrouble(@TempDir Path folder) throws IOException, InterruptedException {
+    void firesRaftAlertsOnlyForPersistentProblems(@TempDir Path folder) throws IOException, InterruptedException {
         Optional<Path> promtool = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
                 .map(directory -> Path.of(directory, "promtool").toAbsolutePath())

@@ -39,8 +39,8 @@ final class ManifestTest {
     /// The name of the check that overlays for fewer than three machines fail on purpose.
     static final String NEVER_SHARE = "pods never share a machine";
 
-    /// A check from [Meaning], and edits that must each make the check fail.
-    record Question(String name, Predicate<Meaning> answer, List<Edit> faults) {
+    /// A check from [SemanticChecks], and edits that must each make the check fail.
+    record ManifestCheck(String name, Predicate<SemanticChecks> answer, List<Edit> faults) {
 
         @Override
         public String toString() {
@@ -75,7 +75,7 @@ final class ManifestTest {
     /// The disruption budget counts the desired pods of the StatefulSet. After scaling down, it would allow one of
     /// the remaining two pods to be evicted.
     @Test
-    void backupOfThePageAllowsNoEvictionWhileAPodIsScaledAway() throws IOException {
+    void documentedBackupForbidsEvictionWhileScaledDown() throws IOException {
         String page = Files.readString(Path.of("k8s/README.md"));
         List<String> steps = Pattern.compile("\"maxUnavailable\":[0-9]|--replicas=[0-9]|rollout status")
                 .matcher(page.substring(page.indexOf("## Backup"), page.indexOf("## Restore")))
@@ -95,7 +95,7 @@ final class ManifestTest {
 
     /// The certificates in the README are issued for this Kubernetes namespace.
     @Test
-    void commandsOfThePageNameTheirNamespace() throws IOException {
+    void documentedCommandsSpecifyNamespace() throws IOException {
         String page = Files.readString(Path.of("k8s/README.md"));
         assertTrue(page.contains("=*.murmur-headless.prod.svc,"));
         List<String> commands = Pattern.compile("(?m)(?:^|`|\\| )(kubectl .*)$")
@@ -112,13 +112,13 @@ final class ManifestTest {
     }
 
     @Test
-    void namesTheImageThatTheBuildMakes() throws IOException {
+    void imageTagMatchesBuild() throws IOException {
         String tag = Files.readString(BASE.resolve("kustomization.yaml")).replaceFirst("(?s).*newTag: (\\S+).*", "$1");
         assertTrue(Files.readString(Path.of("pom.xml")).contains("<image.name>murmur:" + tag + "</image.name>"), tag);
     }
 
     @Test
-    void baseAsksForCertificatesAndPasswords() {
+    void baseRequiresCertificatesAndPasswords() {
         Map<String, String> files =
                 Manifests.strictly(rendered()).configMaps().getFirst().getData();
         Config security = ConfigFactory.parseString(files.get("security.conf"));
@@ -131,17 +131,17 @@ final class ManifestTest {
 
     @ParameterizedTest
     @MethodSource("questions")
-    void basePassesEachCheck(Question question) {
-        assertTrue(question.answer.test(new Meaning(Manifests.strictly(rendered()))), question.name);
+    void basePassesEachCheck(ManifestCheck question) {
+        assertTrue(question.answer.test(new SemanticChecks(Manifests.strictly(rendered()))), question.name);
     }
 
     @ParameterizedTest
     @MethodSource("questions")
-    void eachCheckRejectsWrongManifests(Question question) {
+    void eachCheckRejectsWrongManifests(ManifestCheck question) {
         for (Edit fault : question.faults) {
             List<Map<String, Object>> documents = rendered();
             fault.applyTo(documents);
-            assertFalse(question.answer.test(new Meaning(Manifests.strictly(documents))), fault::toString);
+            assertFalse(question.answer.test(new SemanticChecks(Manifests.strictly(documents))), fault::toString);
         }
     }
 
@@ -170,17 +170,17 @@ final class ManifestTest {
                 edit("Service", "apiVersion", "v2"));
     }
 
-    static Stream<Question> questions() {
+    static Stream<ManifestCheck> questions() {
         return Stream.of(questionsAboutTheNetwork(), questionsAboutVolumes(), questionsAboutPods())
                 .flatMap(questions -> questions);
     }
 
-    private static Stream<Question> questionsAboutTheNetwork() {
+    private static Stream<ManifestCheck> questionsAboutTheNetwork() {
         Map<String, String> others = Map.of("app.kubernetes.io/name", "other");
         return Stream.of(
                 question(
                         "selectors meet the pods",
-                        Meaning::selectorsMeetThePods,
+                        SemanticChecks::selectorsMeetThePods,
                         edit(SET, "spec/selector/matchLabels", others),
                         edit("Service", "spec/selector", others),
                         edit("PodDisruptionBudget", "spec/selector/matchLabels", others),
@@ -188,83 +188,83 @@ final class ManifestTest {
                         edit(SET, KEPT_APART + "0/labelSelector/matchLabels", others)),
                 question(
                         "peers are found before they are ready",
-                        Meaning::peersAreFoundBeforeTheyAreReady,
+                        SemanticChecks::peersAreFoundBeforeTheyAreReady,
                         edit(SET, "spec/serviceName", "murmur"),
                         edit(SET, "spec/serviceName", "nobody")),
                 question(
                         "clients find ready pods only",
-                        Meaning::clientsFindReadyPodsOnly,
+                        SemanticChecks::clientsFindReadyPodsOnly,
                         edit("Service", "spec/publishNotReadyAddresses", true),
                         edit("Service", "spec/clusterIP", "None")),
                 question(
                         "services lead to ports",
-                        Meaning::servicesLeadToPorts,
+                        SemanticChecks::servicesLeadToPorts,
                         edit("Service", "spec/ports/0/targetPort", "nowhere"),
                         edit("Service", "spec/ports/0/port", 6379)),
                 question(
                         "ports are those of the design",
-                        Meaning::portsAreThoseOfTheDesign,
+                        SemanticChecks::portsAreThoseOfTheDesign,
                         edit(SET, CONTAINER + "ports/0/containerPort", 6379)),
                 question(
                         "probes ask the right questions",
-                        Meaning::probesAskTheRightQuestions,
+                        SemanticChecks::probesAskTheRightQuestions,
                         edit(SET, CONTAINER + "livenessProbe/httpGet/path", "/health/ready"),
                         edit(SET, CONTAINER + "readinessProbe/httpGet/port", "admin"),
                         edit(SET, CONTAINER + "startupProbe", null)),
                 question(
                         "evictions leave a quorum",
-                        Meaning::evictionsLeaveAQuorum,
+                        SemanticChecks::evictionsLeaveAQuorum,
                         edit("PodDisruptionBudget", "spec/maxUnavailable", 2),
                         edit("PodDisruptionBudget", "spec/maxUnavailable", 0)),
                 question(
                         "settings name every pod",
-                        Meaning::settingsNameEveryPod,
+                        SemanticChecks::settingsNameEveryPod,
                         edit(SET, "spec/replicas", 5),
                         edit(SET, "metadata/name", "store"),
                         edit("ConfigMap", "data/murmur.conf", "murmur.cluster { nodes = [], replicas = 3 }")));
     }
 
-    private static Stream<Question> questionsAboutVolumes() {
+    private static Stream<ManifestCheck> questionsAboutVolumes() {
         return Stream.of(
                 question(
                         "mounts name volumes",
-                        Meaning::mountsNameVolumes,
+                        SemanticChecks::mountsNameVolumes,
                         edit(SET, CONTAINER + "volumeMounts/0/name", "disk")),
                 question(
                         "configuration is rendered",
-                        Meaning::configurationIsRendered,
+                        SemanticChecks::configurationIsRendered,
                         edit("ConfigMap", "metadata/name", "murmur-config"),
                         edit("ConfigMap", "data", Map.of("other.conf", ""))),
                 question(
                         "volumes are never deleted",
-                        Meaning::volumesAreNeverDeleted,
+                        SemanticChecks::volumesAreNeverDeleted,
                         edit(SET, "spec/persistentVolumeClaimRetentionPolicy", null),
                         edit(SET, "spec/persistentVolumeClaimRetentionPolicy/whenScaled", "Delete")));
     }
 
-    private static Stream<Question> questionsAboutPods() {
+    private static Stream<ManifestCheck> questionsAboutPods() {
         return Stream.of(
                 question(
                         "pods are started together",
-                        Meaning::podsAreStartedTogether,
+                        SemanticChecks::podsAreStartedTogether,
                         edit(SET, "spec/podManagementPolicy", "OrderedReady"),
                         edit(SET, "spec/podManagementPolicy", null)),
                 question(
                         "further pods join",
-                        Meaning::furtherPodsJoin,
+                        SemanticChecks::furtherPodsJoin,
                         edit(SET, "spec/serviceName", "other"),
                         edit("ConfigMap", "data/murmur.conf", "murmur.cluster.join-token = word"),
                         edit("ConfigMap", "data/murmur.conf", "murmur.node.host = murmur-3.murmur-headless.prod.svc")),
                 question(
                         "enumerations hold known values",
-                        Meaning::enumerationsHoldKnownValues,
+                        SemanticChecks::enumerationsHoldKnownValues,
                         edit(SET, CONTAINER + "imagePullPolicy", "Sometimes"),
                         edit(SET, "spec/updateStrategy/type", "Rolling"),
                         edit(SET, POD + "topologySpreadConstraints/0/whenUnsatisfiable", "Perhaps"),
                         edit(SET, "spec/volumeClaimTemplates/0/spec/accessModes/0", "ReadWriteTwice")),
                 question(
                         "containers are restricted",
-                        Meaning::containersAreRestricted,
+                        SemanticChecks::containersAreRestricted,
                         edit(SET, POD + "securityContext/runAsNonRoot", false),
                         edit(SET, POD + "securityContext/seccompProfile/type", "Unconfined"),
                         edit(SET, CONTAINER + "securityContext/readOnlyRootFilesystem", false),
@@ -272,35 +272,35 @@ final class ManifestTest {
                         edit(SET, CONTAINER + "securityContext/capabilities/drop", List.of("NET_RAW"))),
                 question(
                         "pods learn nothing of the cluster",
-                        Meaning::podsLearnNothingOfTheCluster,
+                        SemanticChecks::podsLearnNothingOfTheCluster,
                         edit(SET, POD + "enableServiceLinks", null),
                         edit(SET, POD + "automountServiceAccountToken", true)),
                 question(
                         "memory holds the heap and more",
-                        Meaning::memoryHoldsTheHeapAndMore,
+                        SemanticChecks::memoryHoldsTheHeapAndMore,
                         edit(SET, CONTAINER + "resources/requests/memory", "1Gi"),
                         edit(SET, CONTAINER + "env/2/value", "2g")),
                 question(
                         "there is time to drain",
-                        Meaning::thereIsTimeToDrain,
+                        SemanticChecks::thereIsTimeToDrain,
                         edit(SET, POD + "terminationGracePeriodSeconds", 10)),
                 question(
                         "the image is pinned",
-                        Meaning::theImageIsPinned,
+                        SemanticChecks::theImageIsPinned,
                         edit(SET, CONTAINER + "image", "murmur:latest"),
                         edit(SET, CONTAINER + "image", "registry.example:5000/murmur")),
                 question(
                         NEVER_SHARE,
-                        Meaning::podsNeverShareAMachine,
+                        SemanticChecks::podsNeverShareAMachine,
                         edit(SET, KEPT_APART + "0/topologyKey", "rack"),
                         edit(SET, POD + "affinity", null)),
                 question(
                         "pods spread over zones",
-                        Meaning::podsSpreadOverZones,
+                        SemanticChecks::podsSpreadOverZones,
                         edit(SET, POD + "topologySpreadConstraints/0/topologyKey", "rack")),
                 question(
                         "pods know their names",
-                        Meaning::podsKnowTheirNames,
+                        SemanticChecks::podsKnowTheirNames,
                         edit(SET, CONTAINER + "env/0/valueFrom/fieldRef/fieldPath", "metadata.namespace"),
                         edit(SET, CONTAINER + "env/1/valueFrom/fieldRef/fieldPath", "metadata.name")));
     }
@@ -315,8 +315,8 @@ final class ManifestTest {
         private static final String YAML = Rendering.of(BASE);
     }
 
-    private static Question question(String name, Predicate<Meaning> answer, Edit... faults) {
-        return new Question(name, answer, List.of(faults));
+    private static ManifestCheck question(String name, Predicate<SemanticChecks> answer, Edit... faults) {
+        return new ManifestCheck(name, answer, List.of(faults));
     }
 
     private static Edit edit(String kind, String path, @Nullable Object value) {

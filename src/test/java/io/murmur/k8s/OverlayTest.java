@@ -47,7 +47,7 @@ final class OverlayTest {
     @ValueSource(strings = {"dev", "shared-machines", "zones", "monitoring", "open", "raft"})
     void overlaysPassChecksOfTheBase(String name) {
         boolean shares = List.of("dev", "shared-machines").contains(name);
-        Meaning meaning = new Meaning(manifests(name));
+        SemanticChecks meaning = new SemanticChecks(manifests(name));
         ManifestTest.questions()
                 .forEach(question -> assertEquals(
                         !shares || !question.name().equals(ManifestTest.NEVER_SHARE),
@@ -73,15 +73,15 @@ final class OverlayTest {
 
     @Test
     void zonesAreFilledEvenly() {
-        assertTrue(new Meaning(manifests("zones")).podsFillThreeZones());
-        assertFalse(new Meaning(manifests("monitoring")).podsFillThreeZones());
+        assertTrue(new SemanticChecks(manifests("zones")).podsFillThreeZones());
+        assertFalse(new SemanticChecks(manifests("monitoring")).podsFillThreeZones());
     }
 
     /// A pod does not know its zone. If it joined at once, it might put a second replica of a key into that zone.
     @Test
-    void furtherPodsWaitForAPlanOnlyWithZones() {
-        assertFalse(new Meaning(manifests("zones")).furtherPodsGetDataAtOnce());
-        assertTrue(new Meaning(manifests("monitoring")).furtherPodsGetDataAtOnce());
+    void additionalPodsWaitForAPlanOnlyWithZones() {
+        assertFalse(new SemanticChecks(manifests("zones")).furtherPodsGetDataAtOnce());
+        assertTrue(new SemanticChecks(manifests("monitoring")).furtherPodsGetDataAtOnce());
     }
 
     /// The job copies the volume of the pod that is removed first when the StatefulSet is scaled down. The job's
@@ -182,7 +182,7 @@ final class OverlayTest {
     }
 
     @Test
-    void monitoringAddsKindsOfOperator() {
+    void monitoringAddsPrometheusOperatorResources() {
         Set<String> kinds = new TreeSet<>();
         rendered(Path.of("k8s/overlays/monitoring")).stream()
                 .filter(OverlayTest::isOfOperator)
@@ -192,7 +192,7 @@ final class OverlayTest {
 
     /// Runs the documented command for users who run Prometheus without the operator.
     @Test
-    void thePageTakesTheRulesOutOfTheirFrame() throws Exception {
+    void documentedCommandExtractsPlainAlertRules() throws Exception {
         String command = Files.readString(Path.of("src/docs/metrics.md"))
                 .lines()
                 .filter(line -> line.startsWith("sed ") && line.endsWith(" > murmur-alerts.yml"))
@@ -210,7 +210,7 @@ final class OverlayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"alerts.yaml", "murmur.json"})
-    void asksForDocumentedMetrics(String file) throws IOException {
+    void queriesOnlyDocumentedMetrics(String file) throws IOException {
         Set<String> documented = metricsIn(Files.readString(Path.of("src/docs/metrics.md")));
         Set<String> asked = metricsIn(Files.readString(MONITORING.resolve(file)));
         assertTrue(asked.size() > 5, asked::toString);

@@ -46,7 +46,7 @@ final class AdvisorTest {
         CACHE        | 2 1 2 2 3 3        | RAFT
         TRANSACTIONS | 30 2 90 60 40 60   | THREE_PHASE
         """)
-    void choosesTheFastestThatMeetsTheNeedUnlessAStrongerOneIsAsFastOrItBlocks(
+    void choosesFastestSuitableProtocolUnlessItBlocksOrAStrongerOneTies(
             Need need, String millis, Protocol expected) {
         assertEquals(expected, advisorOf(millis, null).recommend(need).protocol());
     }
@@ -76,7 +76,7 @@ final class AdvisorTest {
 
     @ParameterizedTest
     @EnumSource
-    void givesSettingsThatANodeAccepts(Protocol protocol) throws Exception {
+    void recommendsValidSettings(Protocol protocol) throws Exception {
         NodeSettings settings = NodeSettings.read(ConfigFactory.parseString("""
             murmur.node { name = a, data = data }
             murmur.cluster.nodes = ["a=10.0.0.1:7355", "b=10.0.0.2:7355", "c=10.0.0.3:7355"]

@@ -53,7 +53,7 @@ final class FaultHistoryTest {
     }
 
     @Test
-    void failsEvenPassiveForALostWriteOrReplicasThatStayApart() {
+    void lostWriteOrDivergedReplicasFailEvenInPassive() {
         Records records = new Records(Protocol.PASSIVE);
         List<Recorded> writes = List.of(records.write("x", 0, 10), records.write("y", 20, 30));
         assertEquals(
@@ -90,7 +90,7 @@ final class FaultHistoryTest {
     }
 
     @Test
-    void tellsALockUntilTheRestartFromOneThatEndsEarlierOrNever() {
+    void distinguishesLockHeldUntilRestartFromShorterOrPermanentLock() {
         Records records = new Records(Protocol.TWO_PHASE);
         Function<Recorded, LabResult.UnderFault> after =
                 rewrite -> judge(Protocol.TWO_PHASE, List.of(), List.of(rewrite), records.read(2_000, "x", "x"), 1.0);

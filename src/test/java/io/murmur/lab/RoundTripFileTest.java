@@ -53,12 +53,12 @@ final class RoundTripFileTest {
                 Oslo "São Paulo"\u00A040
                 """
             })
-    void readsEachWayToWriteIt(String text) throws Exception {
+    void readsEverySupportedFormat(String text) throws Exception {
         assertIsThePlainOne(read(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test
-    void readsUtf16AndNamesAnotherEncoding() throws Exception {
+    void readsUtf16AndRejectsOtherEncodings() throws Exception {
         assertIsThePlainOne(read(("\uFEFF" + PLAIN).getBytes(StandardCharsets.UTF_16LE)));
         assertIsThePlainOne(read(("\uFEFF" + PLAIN).getBytes(StandardCharsets.UTF_16BE)));
         assertIsRefused(PLAIN.getBytes(StandardCharsets.ISO_8859_1), "save it as UTF-8");
@@ -77,7 +77,7 @@ final class RoundTripFileTest {
         a b -1                          | line 1: "-1" is not a time
         a b 501                         | from 0ms to 500ms
         """)
-    void namesTheMistake(String lines, String sentence) {
+    void errorDescribesInvalidInput(String lines, String sentence) {
         assertIsRefused(lines.replace('/', '\n').getBytes(StandardCharsets.UTF_8), sentence);
     }
 
@@ -88,7 +88,7 @@ final class RoundTripFileTest {
     }
 
     @Test
-    void readsOrRefusesAnyDamagedFile() throws IOException {
+    void damagedFileCausesNoUnexpectedException() throws IOException {
         RandomGenerator random = new SplittableRandom(1);
         byte[] others = "\",;\t #\n.-e0".getBytes(StandardCharsets.UTF_8);
         int refused = 0;

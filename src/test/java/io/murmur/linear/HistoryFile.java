@@ -85,9 +85,9 @@ public final class HistoryFile {
     }
 
     private static JsonNode jsonOf(Reply answer) {
-        if (answer instanceof Reply.Whole(var value)) {
+        if (answer instanceof Reply.Int(var value)) {
             return NODES.numberNode(value);
-        } else if (answer instanceof Reply.Truth(var value)) {
+        } else if (answer instanceof Reply.Bool(var value)) {
             return NODES.numberNode(value ? 1 : 0);
         } else if (answer instanceof Reply.Failure(var code, var sentence)) {
             return NODES.objectNode().put(ERROR, code + " " + sentence);
@@ -204,7 +204,7 @@ public final class HistoryFile {
         } else if (answer.isArray()) {
             List<Reply> elements = new ArrayList<>();
             answer.forEach(element -> elements.add(answerOf(element)));
-            return new Reply.Listing(elements);
+            return new Reply.Array(elements);
         } else if (answer.isNumber()) {
             require(answer.isIntegralNumber() && answer.canConvertToLong(), "other numbers are texts", answer);
             return Reply.number(answer.longValue());

@@ -30,10 +30,10 @@ final class HistoryFileTest {
     private Path folder;
 
     @Test
-    void readsWhatItWrote() throws IOException {
+    void historyRoundTrips() throws IOException {
         byte[] noText = {(byte) 0xFF, 0, 10, 13};
         Reply answers =
-                Reply.listing(Reply.bulk("OK"), Reply.bulk(noText), Replies.NULL, Reply.number(-7), Reply.error("no"));
+                Reply.array(Reply.bulk("OK"), Reply.bulk(noText), Replies.NULL, Reply.number(-7), Reply.error("no"));
         Request set = Request.ofBytes("SET".getBytes(StandardCharsets.UTF_8), noText, noText);
         Operation.Outcome answered = new Operation.Outcome.Answered(9, answers);
         List<Operation> history = List.of(
@@ -62,7 +62,7 @@ final class HistoryFileTest {
     }
 
     @Test
-    void takesFilesAsPeopleSaveThem() throws IOException {
+    void acceptsCommonEncodingsAndLineEndings() throws IOException {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             List<Operation> history = read(("\uFEFF" + SET + "\r\n" + SET + "\r\n\r\n").getBytes(charset));
             assertEquals(2, history.size());
@@ -73,7 +73,7 @@ final class HistoryFileTest {
     }
 
     @Test
-    void pageShowsVerdictOfItsExample() throws IOException {
+    void documentedExampleHasDocumentedVerdict() throws IOException {
         String page = Files.readString(Path.of("src/docs/testing.md"));
         String example =
                 page.lines().filter(line -> line.startsWith("{\"client\"")).collect(Collectors.joining("\n"));
@@ -95,7 +95,7 @@ final class HistoryFileTest {
         "SET"           | "GET"          | GET takes another number of arguments
         "k"             | 1              | a text is a string or {"base64": "..."}, but here is 1
         """)
-    void namesLineAndCause(String right, String wrong, String cause) {
+    void errorNamesLineAndCause(String right, String wrong, String cause) {
         byte[] bytes = (SET + "\n" + SET.replace(right, wrong)).getBytes(StandardCharsets.UTF_8);
         var fault = assertThrows(IllegalArgumentException.class, () -> read(bytes));
         assertEquals("line 2: " + cause, fault.getMessage());

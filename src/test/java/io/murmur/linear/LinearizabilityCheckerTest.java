@@ -52,7 +52,7 @@ final class LinearizabilityCheckerTest {
     }
 
     @Test
-    void acceptsIncrementWithoutAnswerAtAnyTime() {
+    void acceptsUnansweredIncrementTakingEffectAtAnyTime() {
         unanswered(10, "INCR", "k");
         answered(30, 40, ONE, "INCR", "k");
         answered(50, 60, Reply.bulk("1"), "GET", "k");
@@ -61,7 +61,7 @@ final class LinearizabilityCheckerTest {
     }
 
     @Test
-    void rejectsReadThatGoesBack() {
+    void rejectsNonMonotonicRead() {
         answered(10, 20, Replies.OK, "SET", "k", "1");
         answered(30, 90, Replies.OK, "SET", "k", "2");
         answered(40, 50, Reply.bulk("2"), "GET", "k");
@@ -70,7 +70,7 @@ final class LinearizabilityCheckerTest {
     }
 
     @Test
-    void rejectsUnansweredWriteThatIsSeenAndThenUnseen() {
+    void rejectsUnansweredWriteThatIsReadAndThenDisappears() {
         unanswered(10, "SET", "k", "1");
         answered(20, 30, Reply.bulk("1"), "GET", "k");
         answered(40, 50, Replies.NULL, "GET", "k");
@@ -78,24 +78,24 @@ final class LinearizabilityCheckerTest {
     }
 
     @Test
-    void rejectsKeyThatTwoHaveWon() {
+    void rejectsTwoSuccessfulSetNxOnOneKey() {
         answered(10, 30, Replies.OK, "SET", "lock", "a", "NX");
         answered(20, 40, Replies.OK, "SET", "lock", "b", "NX");
         rejects(2, "lock = \"a\"");
     }
 
     @Test
-    void rejectsAnswerFromTheFuture() {
+    void rejectsReadOfFutureWrite() {
         answered(10, 20, Reply.bulk("1"), "GET", "k");
         answered(30, 40, Replies.OK, "SET", "k", "1");
         rejects(1, "k = nothing");
     }
 
     @Test
-    void rejectsTransactionThatIsHalfSeen() {
+    void rejectsPartlyVisibleTransaction() {
         Request left = Request.of("SET", "a", "1");
         Request right = Request.of("SET", "b", "1");
-        Reply done = Reply.listing(Replies.OK, Replies.OK);
+        Reply done = Reply.array(Replies.OK, Replies.OK);
         history.add(Operation.transaction("c1", 10, new Operation.Outcome.Answered(90, done), left, right));
         answered(20, 30, Reply.bulk("1"), "GET", "a");
         answered(40, 50, Replies.NULL, "GET", "b");
@@ -110,7 +110,7 @@ final class LinearizabilityCheckerTest {
     }
 
     @Test
-    void findsOneMistakeAmongMany() {
+    void findsSingleViolationInLongHistory() {
         for (int i = 1; i <= 200; i++) {
             answered(10L * i, 10L * i + 15, Reply.number(i), "INCR", "k");
             answered(10L * i + 1, 10L * i + 9, Replies.OK, "SET", "k" + i, "1");
@@ -122,7 +122,7 @@ final class LinearizabilityCheckerTest {
     }
 
     @Test
-    void leavesOpenWhatIsTooMuchWork() {
+    void isUndecidedIfSearchIsTooLarge() {
         for (int i = 0; i < 20; i++) {
             unanswered(i, "APPEND", "k", Integer.toString(i));
         }
@@ -131,7 +131,7 @@ final class LinearizabilityCheckerTest {
     }
 
     @Test
-    void leavesOpenWhatDependsOnTime() {
+    void isUndecidedIfResultDependsOnTime() {
         answered(10, 20, Replies.OK, "SET", "k", "1", "PX", "5");
         answered(30, 40, Replies.NULL, "GET", "k");
         assertInstanceOf(Verdict.Undecided.class, checker.check(history));

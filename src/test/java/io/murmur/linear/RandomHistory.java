@@ -58,7 +58,7 @@ record RandomHistory(int clients, int keys, int linkedPercent, int lostPercent) 
         for (Map.Entry<Key, @Nullable Item> change : workspace.changes().entrySet()) {
             stored.compute(change.getKey(), (_, _) -> change.getValue());
         }
-        return isTransaction ? new Reply.Listing(answers) : answers.getFirst();
+        return isTransaction ? new Reply.Array(answers) : answers.getFirst();
     }
 
     private List<Request> commands(boolean isTransaction, Random random) {

@@ -18,7 +18,7 @@ final class RandomHistoryTest {
     private final LinearizabilityChecker checker = new LinearizabilityChecker(LinearizabilityChecker.RUNS_MAX);
 
     @Test
-    void judgesSmallHistoriesAsAllOrdersDo() {
+    void agreesWithExhaustiveSearchOnSmallHistories() {
         int wrong = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
@@ -36,7 +36,7 @@ final class RandomHistoryTest {
     }
 
     @Test
-    void judgesLongHistories() {
+    void checksLongHistories() {
         for (int seed = 0; seed < SEEDS / 50; seed++) {
             Random random = new Random(seed);
             RandomHistory kind = new RandomHistory(1 + random.nextInt(10), 20, random.nextInt(2) * 10, 2);

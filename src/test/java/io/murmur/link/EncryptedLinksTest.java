@@ -73,7 +73,7 @@ final class EncryptedLinksTest {
     }
 
     @Test
-    void deliversBetweenNodesThatEncryptOrMay() throws Exception {
+    void deliversBetweenNodesWithRequiredOrOptionalTls() throws Exception {
         NodeTls optional = tls(false, HOST);
         NodeTls required = tls(true, HOST);
         assertDelivers(required, required);
@@ -96,7 +96,7 @@ final class EncryptedLinksTest {
     }
 
     @Test
-    void takesNothingFromOthersWhenRequired() throws Exception {
+    void rejectsPlainLinksAndClientCertificatesWhenTlsIsRequired() throws Exception {
         NodeTls required = tls(true, HOST);
         try (FrameLinks there = listen(required);
                 FrameLinks plain = listen(null);

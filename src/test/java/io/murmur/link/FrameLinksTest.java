@@ -138,7 +138,7 @@ final class FrameLinksTest {
     }
 
     @Test
-    void triesAPortThatNobodyHasOffered() throws Exception {
+    void triesUnannouncedPort() throws Exception {
         await(() -> {
             here.tryToSend("there", new FrameLinks.Place(HOST, there.port(), null), frame(3));
             return frame(3).equals(taken.poll());
@@ -149,7 +149,7 @@ final class FrameLinksTest {
     /// The host name of a restarted pod may not resolve for a while, or may resolve to the pod's old address.
     @ParameterizedTest
     @ValueSource(strings = {"nowhere.invalid", "127.0.0.99"})
-    void findsANodeAtTheAddressThatItHasSaid(String stale) throws Exception {
+    void findsNodeAtItsAnnouncedAddress(String stale) throws Exception {
         here.reach("there", 1, new FrameLinks.Place(stale, there.port(), HOST), () -> {});
         await(() -> here.send("there", frame(0)));
         assertTaken(frame(0));
@@ -157,7 +157,7 @@ final class FrameLinksTest {
 
     /// Another node may have that address in the meantime, and would otherwise receive the frames forever.
     @Test
-    void leavesAnAddressThatTheNameDoesNotLeadTo() throws Exception {
+    void dropsAddressThatHostNameDoesNotResolveTo() throws Exception {
         FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null);
         try (FrameLinks doubting = FrameLinks.listen(HOST, 0, rules, () -> taken::add, 50)) {
             await(() -> {

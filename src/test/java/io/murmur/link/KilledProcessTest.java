@@ -34,7 +34,7 @@ final class KilledProcessTest {
     }
 
     @Test
-    void tellsAtOnceThatProcessHasEnded() throws IOException, InterruptedException {
+    void reportsProcessEndImmediately() throws IOException, InterruptedException {
         int told = 0;
         try (FrameLinks links =
                 FrameLinks.listen("127.0.0.1", 0, new FrameLinks.Rules(() -> 10, 1 << 20, null), () -> _ -> {})) {

@@ -135,7 +135,7 @@ class LogDamageTest {
     }
 
     @Test
-    void losesTheLastRecordWithoutTheRule() throws IOException {
+    void losesLastRecordWithoutSafeguard() throws IOException {
         flipInLastRecord(1);
         files.open(Safeguards.without(Safeguard.REFUSE_DAMAGED_END), 7, 0).close();
         assertEquals(12, files.replayed.size());
@@ -160,15 +160,15 @@ class LogDamageTest {
     }
 
     @Test
-    void endsTooEarlyWithoutTheRule() throws IOException {
+    void endsTooEarlyWithoutSafeguard() throws IOException {
         blank(segment(1), position(1));
-        files.open(Safeguards.without(Safeguard.HEED_LATER_RECORDS), 7, 0).close();
+        files.open(Safeguards.without(Safeguard.CHECK_LATER_RECORDS), 7, 0).close();
         assertEquals(1, files.replayed.size());
     }
 
     /// Here no later record is left to reveal the loss.
     @Test
-    void refusesToEndBeforeWhatTheCallerKnows() throws IOException {
+    void refusesToEndBeforeLastRecordKnownToCaller() throws IOException {
         blank(segment(3), position(2));
         DamagedLog damage = assertThrows(DamagedLog.class, () -> files.open(Safeguards.ALL, 7, 13));
         assertTrue(damage.toString().contains("the records end with 12 here"), damage.toString());
@@ -185,7 +185,7 @@ class LogDamageTest {
 
     /// After any history, one changed byte anywhere is either detected or harmless.
     @Test
-    void neverTakesAFlippedBitForTheEnd() throws IOException {
+    void neverMistakesFlippedBitForEndOfLog() throws IOException {
         int refused = 0;
         for (long seed = 0; seed < 100; seed++) {
             LogRun run = new LogRun(seed, Safeguards.ALL);

@@ -30,7 +30,7 @@ final class LogFiles implements Log.Listener {
     /// Writes records of three sectors each, every one with a sync. Five fill a segment.
     static void fill(Log log, int records) throws IOException {
         for (int i = 0; i < records; i++) {
-            log.append(record(2 * Sector.ROOM + 1));
+            log.append(record(2 * Sector.PAYLOAD_BYTES + 1));
             log.sync();
         }
     }

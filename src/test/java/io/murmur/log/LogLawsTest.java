@@ -20,7 +20,7 @@ class LogLawsTest {
     private static final long SEED = Long.getLong("murmur.log.seed", -1);
 
     @Test
-    void keepsWhatWasSynced() {
+    void keepsSyncedRecords() {
         LongStream seeds = SEED < 0 ? LongStream.range(0, SEEDS) : LongStream.of(SEED);
         seeds.forEach(seed -> assertEquals("", new LogRun(seed, Safeguards.ALL).violation(), () -> "seed " + seed));
     }
@@ -35,7 +35,7 @@ class LogLawsTest {
                 "SKIP_LOST_RECORDS",
                 "LIST_SEGMENTS_FIRST"
             })
-    void isCaughtWithout(Safeguard rule) {
+    void findsViolationWithoutSafeguard(Safeguard rule) {
         assertTrue(
                 LongStream.range(0, SEEDS)
                         .anyMatch(seed -> !new LogRun(seed, Safeguards.without(rule))

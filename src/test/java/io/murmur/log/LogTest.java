@@ -23,7 +23,7 @@ class LogTest {
     private final LogFiles files = new LogFiles();
 
     @Test
-    void tellsWhatIsOnTheDiskAfterTheSync() throws IOException {
+    void reportsDurableRecordsAfterSync() throws IOException {
         try (Log log = files.open()) {
             assertEquals(0, log.last());
             assertEquals(1, log.append(LogFiles.record(0)));
@@ -46,7 +46,7 @@ class LogTest {
     }
 
     @Test
-    void usesFilesAgainOnceTheirRecordsAreReleased() throws IOException {
+    void reusesFilesOfReleasedRecords() throws IOException {
         try (Log log = files.open()) {
             LogFiles.fill(log, 13);
             log.release(11);
@@ -61,7 +61,7 @@ class LogTest {
     }
 
     @Test
-    void failsForGoodWhenASyncFails() throws IOException {
+    void failsPermanentlyWhenSyncFails() throws IOException {
         try (Log log = files.open()) {
             LogFiles.fill(log, 1);
             log.append(LogFiles.record(1));
@@ -72,7 +72,7 @@ class LogTest {
     }
 
     @Test
-    void failsForGoodWhenAWriteFails() throws IOException {
+    void failsPermanentlyWhenWriteFails() throws IOException {
         try (Log log = files.open()) {
             LogFiles.fill(log, 1);
             files.disk.failAfter(0);
@@ -90,7 +90,7 @@ class LogTest {
     }
 
     @Test
-    void refusesRecordsOnAFullDiskUntilThereIsRoom() throws IOException {
+    void refusesRecordsUntilDiskSpaceIsFree() throws IOException {
         try (Log log = files.open()) {
             files.disk.setCapacity(4L * LogFiles.SECTORS * Sector.BYTES);
             while (log.hasRoom()) {
@@ -117,7 +117,7 @@ class LogTest {
     }
 
     @Test
-    void takesAnotherSizeOfSegments() throws IOException {
+    void acceptsChangedSegmentSize() throws IOException {
         try (Log log = files.open()) {
             LogFiles.fill(log, 7);
         }
@@ -133,7 +133,7 @@ class LogTest {
 
     /// Uses the real file system, with segments created by another thread.
     @Test
-    void keepsRecordsInAFolder(@TempDir Path folder) throws IOException {
+    void keepsRecordsInRealDirectory(@TempDir Path folder) throws IOException {
         Random random = new Random(1);
         byte[] record = new byte[700_000];
         random.nextBytes(record);

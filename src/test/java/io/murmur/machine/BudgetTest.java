@@ -25,32 +25,32 @@ class BudgetTest {
     }
 
     @Test
-    void takesWholePagesAndNeverRestsWhereNobodyElseIs() {
+    void usesFullPagesWithoutPausesWhenThereAreNoClients() {
         clients(0);
         assertEquals(PAGE, budget.begin(PAGE, at(1_000)));
         budget.end(at(1_100));
-        assertTrue(budget.hasRoom(at(1_100)));
+        assertTrue(budget.mayProceed(at(1_100)));
     }
 
     @Test
-    void isOneAmongItsClients() {
+    void getsSameShareAsOneClient() {
         clients(3);
         assertEquals(PAGE / 4, budget.begin(PAGE, at(1_000)), 100);
         budget.end(at(1_100));
-        assertFalse(budget.hasRoom(at(1_390)));
-        assertTrue(budget.hasRoom(at(1_401)));
+        assertFalse(budget.mayProceed(at(1_390)));
+        assertTrue(budget.mayProceed(at(1_401)));
     }
 
     @Test
-    void goesOnHoweverManyThereAre() {
+    void keepsMinimumShareWithManyClients() {
         clients(10_000);
         assertEquals(PAGE / 4, budget.begin(PAGE, at(1_000)));
         budget.end(at(2_000));
-        assertTrue(budget.hasRoom(at(2_500)));
+        assertTrue(budget.mayProceed(at(2_500)));
     }
 
     @Test
-    void aSingleMomentDecidesNothing() {
+    void ignoresSingleSampleOfClientLoad() {
         budget.tick(3);
         assertEquals(PAGE, budget.begin(PAGE, at(0)));
     }

@@ -17,14 +17,14 @@ class KeyTest {
     }
 
     @Test
-    void aKeyOfDatabase0IsItsName() {
+    void keyInDatabase0EqualsItsName() {
         assertEquals(Key.of("user:1"), Key.in(0, bytes("user:1")));
         assertEquals(0, Key.of("user:1").database());
         assertEquals("user:1", Key.of("user:1").toString());
     }
 
     @Test
-    void keepsDatabaseAndNameThroughItsBytes() {
+    void encodingPreservesDatabaseAndName() {
         Random random = new Random(1);
         for (int round = 0; round < 1_000; round++) {
             byte[] name = new byte[random.nextInt(12)];
@@ -37,7 +37,7 @@ class KeyTest {
     }
 
     @Test
-    void theSameNameIsAnotherKeyInEachDatabase() {
+    void sameNameIsDifferentKeyInEachDatabase() {
         TreeSet<Key> keys = new TreeSet<>();
         for (int database = 0; database < Key.DATABASES; database++) {
             keys.add(Key.in(database, bytes("k")));
@@ -47,7 +47,7 @@ class KeyTest {
     }
 
     @Test
-    void noNameOfDatabase0CanPassForAKeyOfAnother() {
+    void encodedKeysOfOtherDatabasesAreReservedInDatabase0() {
         assertTrue(Key.isReserved(Key.in(7, bytes("k")).bytes()));
     }
 }

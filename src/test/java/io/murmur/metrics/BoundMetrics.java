@@ -96,8 +96,8 @@ final class BoundMetrics {
         ServerStatistics server = new ServerStatistics();
         server.accepted().add(12);
         server.rejected().add(13);
-        server.garbage().add(14);
-        server.cut().add(15);
+        server.protocolErrors().add(14);
+        server.evicted().add(15);
         server.commands().add(16);
         server.errors().add(17);
         server.bytesIn().add(18);

@@ -35,7 +35,7 @@ final class MeasuredOperationsTest {
     }
 
     @Test
-    void measuresAnOperationUntilItsAnswerAndForwardsIt() {
+    void measuresOperationUntilReplyAndForwardsReply() {
         List<Outcome> answers = new ArrayList<>();
         operations.submit(new ClientOperation.Count(3), 1_000, (outcome, _) -> answers.add(outcome));
         assertEquals(1, metrics.operations().inFlight());
@@ -65,7 +65,7 @@ final class MeasuredOperationsTest {
     private double sample(String ending, String kind, String result) {
         String name = "murmur_operation_seconds";
         String tags = "{kind=\"" + kind + "\",result=\"" + result + "\"}";
-        return PrometheusPage.parse(metrics.page()).sample(name, name + ending + tags);
+        return PrometheusPage.parse(metrics.scrape()).sample(name, name + ending + tags);
     }
 
     private static Key key() {

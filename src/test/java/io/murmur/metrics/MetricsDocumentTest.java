@@ -108,6 +108,6 @@ final class MetricsDocumentTest {
     }
 
     private Map<String, PrometheusPage.Family> exported() {
-        return PrometheusPage.parse(metrics.page()).families();
+        return PrometheusPage.parse(metrics.scrape()).families();
     }
 }

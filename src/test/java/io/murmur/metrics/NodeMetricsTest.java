@@ -144,15 +144,15 @@ final class NodeMetricsTest {
     }
 
     @Test
-    void showsOnlyFlawsThatCertificatesHave() {
+    void showsOnlyCurrentCertificateProblems() {
         String name = "murmur_tls_flawed";
-        metrics.showCertificateFlaws(List.of("host", "purpose"));
+        metrics.setCertificateFlaws(List.of("host", "purpose"));
         assertEquals(1, page().sample(name, name + "{reason=\"host\"}"));
-        metrics.showCertificateFlaws(List.of("expired"));
+        metrics.setCertificateFlaws(List.of("expired"));
         assertEquals(1, page().sample(name, name + "{reason=\"expired\"}"));
         assertEquals(
                 1, Objects.requireNonNull(page().families().get(name)).samples().size());
-        metrics.showCertificateFlaws(List.of());
+        metrics.setCertificateFlaws(List.of());
         assertFalse(page().families().containsKey(name));
     }
 
@@ -236,7 +236,7 @@ final class NodeMetricsTest {
     }
 
     private PrometheusPage page() {
-        return PrometheusPage.parse(metrics.page());
+        return PrometheusPage.parse(metrics.scrape());
     }
 
     private void assertSample(String name, double expected) {

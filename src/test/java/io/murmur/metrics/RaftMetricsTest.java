@@ -24,7 +24,7 @@ final class RaftMetricsTest {
     }
 
     @Test
-    void showsEachFigureUnderItsName() {
+    void exportsEachValueUnderItsName() {
         statistics.publish(BoundMetrics.viewWithFollower("n2"));
         List<String> missing = new ArrayList<>("""
             murmur_raft_groups{raft_namespace="jobs"} 256.0
@@ -43,17 +43,17 @@ final class RaftMetricsTest {
             murmur_raft_snapshot_received_bytes_total{raft_namespace="jobs"} 104.0
             murmur_raft_paused 1.0
             """.lines().toList());
-        missing.removeAll(metrics.page().lines().toList());
+        missing.removeAll(metrics.scrape().lines().toList());
         assertEquals(List.of(), missing);
     }
 
     @Test
-    void followsNamespacesAndFollowersThatComeAndGo() {
-        assertFalse(metrics.page().contains("raft_namespace"));
+    void tracksAddedAndRemovedNamespacesAndFollowers() {
+        assertFalse(metrics.scrape().contains("raft_namespace"));
         statistics.publish(BoundMetrics.viewWithFollower("n2"));
-        assertTrue(metrics.page().contains("follower=\"n2\""));
+        assertTrue(metrics.scrape().contains("follower=\"n2\""));
         statistics.publish(BoundMetrics.viewWithFollower("n3"));
-        String page = metrics.page();
+        String page = metrics.scrape();
         assertFalse(page.contains("follower=\"n2\""));
         assertTrue(page.contains("follower=\"n3\""));
         assertTrue(page.contains("murmur_raft_elections_total{raft_namespace=\"jobs\"} 101.0"));

@@ -55,7 +55,7 @@ class MoveModelsTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "COMMIT_WHILE_MOVING")
-    void readMissesWriteWithout(MoveRule off) {
+    void readMissesWriteWithoutRule(MoveRule off) {
         assertTrue(PLANS.stream().anyMatch(plan -> missedWrite(plan, 2, 2, without(off)) != null));
     }
 
@@ -68,14 +68,14 @@ class MoveModelsTest {
     }
 
     @Test
-    void termHasOneLeaderWhoHoldsAllThatIsCommitted() {
+    void eachTermHasOneLeaderWithAllCommittedEntries() {
         assertNull(brokenLog(MOVE, ALL));
         assertEquals(MOVE.size(), epochsSeen.size(), "the move ends");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ASK_BOTH_LISTS", "COMMIT_WHILE_MOVING"})
-    void logBreaksWithout(MoveRule off) {
+    void logBreaksWithoutRule(MoveRule off) {
         assertNotNull(brokenLog(MOVE, without(off)));
     }
 }

@@ -62,7 +62,7 @@ final class DataSearchTest {
 
     /// The path where the search would create a link is already taken by a file, or by a link to an empty disk.
     @Test
-    void replacesNothingByItsLink() throws Exception {
+    void doesNotOverwriteExistingPathWithLink() throws Exception {
         fill(byStart);
         Files.createDirectories(byFile.getParent());
         Files.writeString(byFile, "notes");
@@ -80,7 +80,7 @@ final class DataSearchTest {
     void ignoresDataOfOtherNode() throws Exception {
         fill(byStart);
         DataLocation ofOther = new DataLocation(byStart, folder.resolve("tmp/data/n1"));
-        DataSearch.found(ofOther, DataSearch.find(ofOther));
+        DataSearch.markAsLocated(ofOther, DataSearch.find(ofOther));
         assertEquals(byFile, DataSearch.find(written));
     }
 
@@ -89,7 +89,7 @@ final class DataSearchTest {
         fill(byFile);
         DataLocation whole = new DataLocation(byFile, null);
         assertEquals(byFile, DataSearch.find(whole));
-        DataSearch.found(whole, byFile);
+        DataSearch.markAsLocated(whole, byFile);
         assertFalse(Files.exists(byFile.resolve("located")));
     }
 }

@@ -70,14 +70,14 @@ final class ExchangePathTest {
         assertTrue(trio.exchanges(2).fetchedByClocks() >= KEYS);
         assertEquals(0, trio.exchanges(2).fetchedByTrees());
         assertEquals(
-                List.of(Provenance.Way.SENT, Provenance.Way.WRITTEN, Provenance.Way.FETCHED),
+                List.of(Provenance.Source.SENT, Provenance.Source.WRITTEN, Provenance.Source.FETCHED),
                 List.of(wayTo(0, key(7)), wayTo(1, key(7)), wayTo(2, key(7))));
     }
 
-    private Provenance.Way wayTo(int node, Key key) {
+    private Provenance.Source wayTo(int node, Key key) {
         return trio.explain(0, key).shown().stream()
                 .filter(shown -> shown.replica().equals(trio.nodeOf(node)))
-                .map(shown -> Objects.requireNonNull(shown.arrival()).way())
+                .map(shown -> Objects.requireNonNull(shown.arrival()).source())
                 .findFirst()
                 .orElseThrow();
     }

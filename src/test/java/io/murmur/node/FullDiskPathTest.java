@@ -22,7 +22,7 @@ final class FullDiskPathTest {
     }
 
     @Test
-    void nodeThatStartsWithoutRoomIsNotReady(@TempDir Path folder) throws Exception {
+    void nodeThatStartsWithFullDiskIsNotReady(@TempDir Path folder) throws Exception {
         String quick = "murmur.formation.founder-wait = 0 s\n";
         String full = quick + "murmur.storage.reserve = "
                 + 8 * Files.getFileStore(folder).getUsableSpace();

@@ -68,7 +68,7 @@ final class HyperLogLogPathTest {
     }
 
     @Test
-    void countsWhatAllNodesHaveSeen() {
+    void countsElementsAddedThroughAllNodes() {
         for (int round = 0; round < ROUNDS; round++) {
             assertEquals(1, add(round % 3, "visitor" + round), "round " + round);
             assertEquals(0, add((round + 1) % 3, "visitor" + round), "round " + round);

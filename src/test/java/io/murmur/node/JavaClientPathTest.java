@@ -137,7 +137,7 @@ final class JavaClientPathTest {
     }
 
     @Test
-    void refusesWhatWouldChangeASharedConnection() {
+    void rejectsCommandsThatChangeSharedConnectionState() {
         assertThrows(IllegalArgumentException.class, () -> db.call("select", 1));
         assertThrows(IllegalArgumentException.class, () -> db.async().call("MULTI"));
         assertThrows(NotExecutedException.class, () -> db.session("no token"));
@@ -162,7 +162,7 @@ final class JavaClientPathTest {
     }
 
     @Test
-    void runsCallbacksWhereTheyMayUseTheClient() {
+    void callbacksMayCallTheClient() {
         assertEquals(
                 2,
                 db.async()
@@ -172,7 +172,7 @@ final class JavaClientPathTest {
     }
 
     @Test
-    void runsATransactionAgainWhenAKeyThatItReadHasChanged() throws Exception {
+    void retriesTransactionWhenReadKeyChanges() throws Exception {
         db.set("account", 0);
         inParallel(
                 4,
@@ -253,7 +253,7 @@ final class JavaClientPathTest {
     }
 
     @Test
-    void servesOtherCallsWhileOneBlocksAndEndsItAtAnInterrupt() throws Exception {
+    void blockingCallAllowsOtherCallsAndEndsOnInterrupt() throws Exception {
         CompletableFuture<Reply> popped = db.async().call("BLPOP", "jobs", 0);
         db.call("RPUSH", "jobs", "one");
         assertEquals("[jobs, one]", popped.get().toString());
@@ -263,7 +263,7 @@ final class JavaClientPathTest {
     }
 
     @Test
-    void tellsWhereTheTimeWent() {
+    void reportsLatencyBreakdown() {
         List<Delays> all = new ArrayList<>();
         assertEquals(1, db.traced(all::add).increment("traced", 1));
         db.traced(all::add).set("active:traced", 1);
@@ -275,7 +275,7 @@ final class JavaClientPathTest {
     }
 
     @Test
-    void endsItsCallsWhenItIsClosed() {
+    void closeFailsPendingCalls() {
         MurmurClient other = connect("");
         CompletableFuture<Reply> waiting = other.async().call("BLPOP", "never", 0);
         Lock lock = other.lock("abandoned", LEASE);

@@ -27,7 +27,7 @@ final class LeaderlessModelTest {
     }
 
     @Test
-    void leavesRaftNamespacesToTheirModel() {
+    void ignoresRaftNamespaces() {
         assertEquals(Set.of(), shortWith(Namespace.raft("default", 3, true)));
     }
 

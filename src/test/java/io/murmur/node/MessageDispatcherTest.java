@@ -53,7 +53,7 @@ final class MessageDispatcherTest {
     }
 
     @Test
-    void dropsLargeUnaskedObjectsWhileManyWait() {
+    void dropsLargeUnsolicitedObjectsWhileManyAreQueued() {
         ReplicaRequest repeated = merge(LARGE_BYTES, ReplicaRequest.Merge.UNASKED);
         for (int i = 0; i < MANY; i++) {
             assertTrue(dispatcher.deliver(OTHER, repeated));

@@ -48,12 +48,12 @@ final class OpenDataDirectoryTest {
     private static void makeReleased(Path directory, int common) throws IOException {
         DataDirectories.setLevel(directory, Identity.LEVEL_OF_FORMAT_1);
         new DurableFile(directory.resolve(FeatureTracker.FILE))
-                .write(FeatureTracker.FORM.encode().apply(new FeatureTracker.Kept(common, false)));
+                .write(FeatureTracker.FORM.encode().apply(new FeatureTracker.StoredState(common, false)));
     }
 
     @ParameterizedTest
     @CsvSource({"0, false, 2", "3, false, 2", "9, false, 1", "9, true, 2"})
-    void shutsOutEarlierReleasesUnlessTheLastOneCanReadAll(int common, boolean isLost, int format) throws Exception {
+    void blocksDowngradeUnlessPreviousReleaseCanReadAllData(int common, boolean isLost, int format) throws Exception {
         open(1).dataDirectory().close();
         assertEquals(2, DataDirectories.identityFormat(folder), "of a new directory");
         makeReleased(folder, common);
@@ -78,7 +78,7 @@ final class OpenDataDirectoryTest {
 
     /// The configured number of lanes can change, for example when a profile is included later.
     @Test
-    void keepsTheLanesItWasMadeWith() throws Exception {
+    void keepsOriginalNumberOfLanes() throws Exception {
         open(1).dataDirectory().close();
         OpenDataDirectory again = open(2);
         again.dataDirectory().close();
@@ -86,7 +86,7 @@ final class OpenDataDirectoryTest {
     }
 
     @Test
-    void acceptsALossByFileForOneStart() throws Exception {
+    void acceptLossFileAppliesToOneStart() throws Exception {
         assertFalse(isRebuildingAfterStart());
         Directories.delete(folder.resolve("db"));
         String refusal =

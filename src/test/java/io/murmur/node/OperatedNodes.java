@@ -12,7 +12,7 @@ import io.murmur.cli.status.StatusCommand;
 import io.murmur.load.target.Ports;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.fixture.RawClient;
-import io.murmur.storage.Backup;
+import io.murmur.storage.OfflineCopy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -133,7 +133,7 @@ final class OperatedNodes implements AutoCloseable {
     /// Waits until an empty node has replaced a lost node, and then restarts it as its process would.
     void restartInPlaceOfLost(int node) throws Exception {
         node(node).awaitEnd();
-        assertTrue(node(node).beginsAnew());
+        assertTrue(node(node).wantsRestart());
         start(node);
     }
 
@@ -145,7 +145,7 @@ final class OperatedNodes implements AutoCloseable {
     }
 
     void backUp(int node, Path to) throws IOException {
-        assertInstanceOf(Backup.Outcome.Whole.class, Backup.copy(data(node), to));
+        assertInstanceOf(OfflineCopy.Outcome.Intact.class, OfflineCopy.copy(data(node), to));
     }
 
     void restore(int node, Path backup) throws IOException {

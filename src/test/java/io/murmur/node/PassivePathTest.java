@@ -66,7 +66,7 @@ final class PassivePathTest {
     }
 
     @Test
-    void isolatedNodeTakesWritesThatAreFetchedLater() throws Exception {
+    void isolatedNodeAcceptsWritesThatAreFetchedLater() throws Exception {
         trio.isolate(2);
         for (int number = 0; number < KEYS; number++) {
             write(number % 3, number);

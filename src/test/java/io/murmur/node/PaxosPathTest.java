@@ -50,7 +50,7 @@ final class PaxosPathTest {
         nodes.awaitInTouch(1, 2, 3);
         nodes.writeAll(1, "old");
         sharesScriptsAndWakesClients();
-        namesTheRoundsOfCommands();
+        reportsRoundsOfCommands();
         addsANamespace();
         repairsANodeThatWasAway();
         reportsTheLossOfAMajority();
@@ -73,7 +73,7 @@ final class PaxosPathTest {
     }
 
     /// Checks the Paxos rounds that are reported for commands. A takeover can add a round, so each case is retried.
-    private void namesTheRoundsOfCommands() throws Exception {
+    private void reportsRoundsOfCommands() throws Exception {
         AtomicInteger keys = new AtomicInteger();
         await(
                 "a first write",

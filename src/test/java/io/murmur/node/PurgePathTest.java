@@ -114,7 +114,7 @@ final class PurgePathTest {
     }
 
     @Test
-    void purgesNothingWhileReplicaIsSilent() throws Exception {
+    void purgesNothingWhileReplicaIsUnresponsive() throws Exception {
         for (int number = 0; number < KEYS; number++) {
             put(0, key(number), Value.of("v"));
         }
@@ -138,7 +138,7 @@ final class PurgePathTest {
     /// A client reads a value that only one node holds, and deletes it through another node. Then the first node
     /// loses its data directory. The delete now refers to an event that no replica has.
     @Test
-    void purgesDeletesThatNameLostEvents() throws Exception {
+    void purgesDeletesThatReferToLostEvents() throws Exception {
         Key key = key(0);
         trio.mute(0);
         trio.askBriefly(0, clients.put(0, key, Mutation.of(Value.of("v"), Lifetime.PLAIN)));

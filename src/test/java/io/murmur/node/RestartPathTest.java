@@ -52,7 +52,7 @@ final class RestartPathTest {
     private void assertReadyOnlyWhenItCounts(int node) throws Exception {
         awaitReady(node);
         NodeView view = nodes.node(node).view();
-        assertEquals(0, Objects.requireNonNull(view.led()).fetching());
+        assertEquals(0, Objects.requireNonNull(view.consensusPartitions()).fetching());
         assertTrue(
                 view.readiness().detail().matches("serving on port [^;]*"),
                 view.readiness().detail());
@@ -61,7 +61,7 @@ final class RestartPathTest {
     /// Only `raft` keys are written, and all leaders are restarted. Only the heartbeats can therefore have revealed
     /// that the copy is old.
     @Test
-    void anOldCopyIsRefusedAndIsReadyOnlyWhenItHasFetchedEverything() throws Exception {
+    void oldCopyIsRejectedAndBecomesReadyOnlyAfterRebuild() throws Exception {
         form(1, 2, 3);
         nodes.stop(3);
         Path older = copyOf(nodes.data(3));
@@ -92,7 +92,7 @@ final class RestartPathTest {
     }
 
     @Test
-    void aNodeWithoutItsRaftFilesIsNoOldCopyAndAloneItIsReady() throws Exception {
+    void nodeWithoutRaftFilesIsNotTreatedAsOldCopyAndIsReadyAlone() throws Exception {
         form(1, 2, 3);
         long incarnation = nodes.node(3).view().identity().incarnation();
         nodes.stop(3);
@@ -110,7 +110,7 @@ final class RestartPathTest {
     }
 
     @Test
-    void theBackupOfASingleNodeServesEveryNamespace() throws Exception {
+    void restoredSingleNodeServesEveryNamespace() throws Exception {
         form(1);
         nodes.stop(1);
         Path backup = folder.resolve("backup");
@@ -123,7 +123,7 @@ final class RestartPathTest {
 
     /// According to its old partition map, the restored replica is the only replica and could elect itself.
     @Test
-    void aBackupFromBeforeTheClusterGrewDoesNotLeadAlone() throws Exception {
+    void nodeRestoredFromBeforeClusterGrewDoesNotElectItself() throws Exception {
         form(1);
         nodes.stop(1);
         Path backup = folder.resolve("backup");

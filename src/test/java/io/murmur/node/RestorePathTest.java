@@ -46,7 +46,7 @@ final class RestorePathTest {
     }
 
     @Test
-    void backupsCountOnlyIfAllNodesWereStoppedFirst() throws Exception {
+    void restoreWorksOnlyIfAllNodesAreStoppedFirst() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             for (int node = 1; node <= 3; node++) {
                 nodes.configure(node, 3, "");
@@ -110,7 +110,7 @@ final class RestorePathTest {
     }
 
     @Test
-    void oneBackupOfAGrownClusterServesAtOtherAddressesAndLeavesProductionAlone() throws Exception {
+    void restoresOneBackupAtOtherAddressesWithoutAffectingProduction() throws Exception {
         try (OperatedNodes production = new OperatedNodes(folder.resolve("production"));
                 OperatedNodes trial = new OperatedNodes(folder.resolve("trial"))) {
             production.grow();

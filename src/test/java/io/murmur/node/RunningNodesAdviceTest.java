@@ -172,7 +172,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
-    void recoverTakesTheNamesThatItAsksFor() throws Exception {
+    void recoverAcceptsTheNodeNamesThatItSuggests() throws Exception {
         String wouldDo = "Nothing was done. To continue with these nodes, add --accept-loss";
         String needless = "no recovery is needed";
         awaitRecoverSays("n9 is not a node of this cluster; its nodes are n0, n1, n2", "--nodes", "n0,n9");
@@ -186,7 +186,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
-    void aBlankDataDirectoryGivesWayOrTakesThePlaceOfALostOne() throws Exception {
+    void emptyDataDirectoryIsSwappedForOriginalOrReplacesLostOne() throws Exception {
         assertEquals("OK", ask(2, "SET", "key", "value"));
         stop(2);
         Path away = Files.move(data(2), folder.resolve("away"));
@@ -206,7 +206,7 @@ final class RunningNodesAdviceTest {
         CompletableFuture<String> ended = CompletableFuture.supplyAsync(
                 () -> recover("--nodes", "n0,n1", "--accept-loss"), Thread::startVirtualThread);
         node(2).awaitEnd();
-        assertTrue(node(2).beginsAnew());
+        assertTrue(node(2).wantsRestart());
         start(2);
         String said = ended.get();
         assertTrue(said.contains("The nodes serve reads and writes again"), said);
@@ -228,7 +228,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
-    void aCopyBesideItsOriginalIsDeletedAndAMovedNodeStoppedFirst() throws Exception {
+    void duplicateNodeIsResolvedByDeletingCopyOrStoppingOriginal() throws Exception {
         stop(2);
         Path copied = folder.resolve("copied");
         copy(data(2), copied);
@@ -251,7 +251,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
-    void anOldCopyGivesWayToTheNewerDataDirectory() throws Exception {
+    void oldCopyIsRejectedUntilNewerDataDirectoryIsBack() throws Exception {
         stop(2);
         Path older = folder.resolve("older");
         copy(data(2), older);
@@ -275,7 +275,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
-    void aStartThatNobodyConfirmsIsConfirmedByAnotherNodeOrByTheOperator() throws Exception {
+    void unconfirmedStartWaitsForAnotherNodeOrOperator() throws Exception {
         String advice = "start another node, or set murmur.membership.start-alone = on if all other nodes will stay down";
         for (int node = 0; node < NODES; node++) {
             stop(node);

@@ -108,7 +108,7 @@ final class ScanPathTest {
     /// If the first replica does not reply, the page is requested from the other replica. If neither replies, the
     /// page fails.
     @Test
-    void asksOtherReplicaWhenFirstIsSilent() {
+    void queriesOtherReplicaWhenFirstDoesNotReply() {
         for (int number = 0; number < 20; number++) {
             write(number % 3, number, "v");
         }

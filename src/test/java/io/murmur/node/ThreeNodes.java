@@ -20,7 +20,7 @@ import io.murmur.actor.gossip.GossipView;
 import io.murmur.actor.replica.LaneBatch;
 import io.murmur.actor.replica.ReplicaGate;
 import io.murmur.actor.replica.ReplicaStatistics;
-import io.murmur.actor.replica.ReplicaSupplies;
+import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.transport.FrameActor;
 import io.murmur.actor.transport.FrameIntake;
 import io.murmur.actor.transport.MembershipMessages;
@@ -230,7 +230,7 @@ final class ThreeNodes {
                     EXCHANGE,
                     scrub,
                     purge,
-                    new Exchanges.Ties(
+                    new Exchanges.Callbacks(
                             () -> 0,
                             () -> node.dataDirectory().syncedChain()
                                     + node.cluster().changes(),
@@ -259,7 +259,7 @@ final class ThreeNodes {
         frames.put(self.node(), statistics);
         ReplicaStatistics replicas = new ReplicaStatistics(PARTITIONS);
         Inbox<TransferActor.Command> transfers = new Inbox<>(1_000);
-        Outbox.Ways ways = new Outbox.Ways(localIdentity, exchange, peers, TransferActor.mailOf(transfers), statistics);
+        Outbox.Routes ways = new Outbox.Routes(localIdentity, exchange, peers, TransferActor.senderFor(transfers), statistics);
         CurrentCluster cluster = new CurrentCluster(
                 data.identity().actor(),
                 base,
@@ -277,7 +277,7 @@ final class ThreeNodes {
         exchange.open(path.dispatcher(
                 transfers, new Inbox<>(1), (_, _) -> {}, MemoryHost.alone(BrokerSettings.DEFAULT), keys));
         Outbox outbox = new Outbox(ways, FrameLimits.DEFAULT);
-        var large = new TransferActor.Supplies(
+        var large = new TransferActor.Dependencies(
                 new LargeMessages(FrameLimits.DEFAULT, TransferLimits.DEFAULT, self.boot()),
                 peers,
                 new Outbox(ways, FrameLimits.DEFAULT),
@@ -285,14 +285,14 @@ final class ThreeNodes {
                 NodeClock.SYSTEM);
         NodeGuardian.start(system, TransferActor.create(large, transfers), "transfer", Props.empty());
         var intake = new FrameIntake(
-                new FrameIntake.Ways(localIdentity, exchange, new Deaf(), statistics), outbox, FrameLimits.DEFAULT);
+                new FrameIntake.Routes(localIdentity, exchange, new Deaf(), statistics), outbox, FrameLimits.DEFAULT);
         ActorRef<Frame> mailbox = NodeGuardian.start(system, FrameActor.create(intake), FrameActor.NAME, Props.empty());
         return new Node(data, self, system, peers, cluster, path, exchange, replicas, mailbox);
     }
 
-    private ReplicaSupplies supplies(
-            DataDirectory data, NodeId self, CurrentCluster cluster, Outbox.Ways ways, ReplicaStatistics statistics) {
-        return new ReplicaSupplies(
+    private ReplicaDependencies supplies(
+            DataDirectory data, NodeId self, CurrentCluster cluster, Outbox.Routes ways, ReplicaStatistics statistics) {
+        return new ReplicaDependencies(
                 data.identity().actor(),
                 data,
                 new LaneDecider(namespaces, ReplicaLimits.DEFAULT, Safeguards.ALL),
@@ -304,7 +304,7 @@ final class ThreeNodes {
                 NodeClock.SYSTEM,
                 ways,
                 FrameLimits.DEFAULT,
-                new ReplicaSupplies.Stops(fatal::add, fatal::add));
+                new ReplicaDependencies.Stops(fatal::add, fatal::add));
     }
 
     /// Returns the gossip report that a node has about another node or about itself, or null if it has none.
@@ -326,10 +326,10 @@ final class ThreeNodes {
         }
     }
 
-    private DataPath.Gossip gossip(Peer self, FormedCluster base) {
+    private DataPath.GossipDependencies gossip(Peer self, FormedCluster base) {
         GossipView reported = new GossipView(NODES, System::nanoTime);
         reports.put(self.node(), reported);
-        return new DataPath.Gossip(base, GOSSIP_EVERY, reported, () -> OPERATIONS_PER_SECOND, () -> 1L << 40);
+        return new DataPath.GossipDependencies(base, GOSSIP_EVERY, reported, () -> OPERATIONS_PER_SECOND, () -> 1L << 40);
     }
 
     /// Lets all nodes reach each other.

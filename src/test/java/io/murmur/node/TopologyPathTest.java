@@ -51,7 +51,7 @@ final class TopologyPathTest {
     }
 
     @Test
-    void namesNoMasterWhileItStops() throws Exception {
+    void reportsNoMasterDuringShutdown() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.configure(1, 1, """
                 murmur { formation.founder-wait = 0 s, shutdown.leave = 3 s, redis.sentinel-names = [shop, jobs] }

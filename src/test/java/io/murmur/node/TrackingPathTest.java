@@ -73,15 +73,15 @@ final class TrackingPathTest {
         nodes.awaitInTouch(1, 2, 3);
         for (String prefix : PREFIXES) {
             write(1, "SET", prefix + "first", "1");
-            withoutReset(() -> tellsOfWritesThroughAnyNode(prefix));
+            withoutReset(() -> invalidatesOnWritesThroughAnyNode(prefix));
             withoutReset(() -> skipsOwnWrites(prefix));
         }
-        withoutReset(this::tellsOfTransactionsAcrossGroups);
-        withoutReset(this::tellsOfExpiry);
-        tellsOfAFlush();
+        withoutReset(this::invalidatesOnCrossGroupTransactions);
+        withoutReset(this::invalidatesOnExpiry);
+        invalidatesOnFlush();
         keepsTheCacheOfLettuceCurrent();
         resetsDuringAPartition();
-        tellsOfWritesUnderNewLeaders();
+        invalidatesOnWritesUnderNewLeaders();
         assertEquals(List.of(), nodes.stops);
     }
 
@@ -102,7 +102,7 @@ final class TrackingPathTest {
         return counts.toString();
     }
 
-    private boolean tellsOfWritesThroughAnyNode(String prefix) throws Exception {
+    private boolean invalidatesOnWritesThroughAnyNode(String prefix) throws Exception {
         for (int node = 1; node <= 3; node++) {
             try (TrackingClient reader = TrackingClient.on(connect(node), "");
                     TrackingClient listener =
@@ -141,7 +141,7 @@ final class TrackingPathTest {
         }
     }
 
-    private boolean tellsOfTransactionsAcrossGroups() throws Exception {
+    private boolean invalidatesOnCrossGroupTransactions() throws Exception {
         for (String prefix : List.of("two:", "three:")) {
             List<String> keys = Stream.generate(() -> prefix + ++names).limit(8).toList();
             try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
@@ -153,7 +153,7 @@ final class TrackingPathTest {
         return true;
     }
 
-    private boolean tellsOfExpiry() throws Exception {
+    private boolean invalidatesOnExpiry() throws Exception {
         List<String> keys = PREFIXES.stream().map(prefix -> prefix + ++names).toList();
         Set<String> cached = new TreeSet<>();
         try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
@@ -176,7 +176,7 @@ final class TrackingPathTest {
         }
     }
 
-    private void tellsOfAFlush() throws Exception {
+    private void invalidatesOnFlush() throws Exception {
         try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
             write(2, "FLUSHALL");
             reader.await(TrackingClient.EVERYTHING);
@@ -227,7 +227,7 @@ final class TrackingPathTest {
 
     /// Checks that writes are reported after a change of leader. Each node leads some group. In broadcast mode a
     /// reset lists no keys, so the key names must come from the new leaders.
-    private void tellsOfWritesUnderNewLeaders() throws Exception {
+    private void invalidatesOnWritesUnderNewLeaders() throws Exception {
         try (TrackingClient listener = TrackingClient.on(connect(2), "BCAST")) {
             nodes.stop(1);
             proxy.stopListening(0);

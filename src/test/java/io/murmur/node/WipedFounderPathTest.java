@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class WipedFounderPathTest {
 
     @Test
-    void neverServesAnEmptyStoreBesideItsCluster(@TempDir Path folder) throws Exception {
+    void wipedFounderNeverServesEmptyStore(@TempDir Path folder) throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.grow();
             nodes.writeAll(1, "kept");

@@ -34,7 +34,7 @@ class BrokerTest {
     /// Publishers take turns, and each sends a pipeline of messages. All subscribers must therefore see the same
     /// order, starting when their subscription is confirmed.
     @Test
-    void deliversEachMessageOnceAndInOrderFromTheConfirmationOn() {
+    void deliversEachMessageOnceAndInOrderAfterConfirmation() {
         for (long seed = 0; seed < Long.getLong("murmur.pubsub.seeds", 20); seed++) {
             var cluster = new SimulatedBrokers(seed, BrokerSettings.DEFAULT);
             Random random = new Random(seed);
@@ -64,7 +64,7 @@ class BrokerTest {
     }
 
     @Test
-    void servesBothSidesOfANetworkPartitionAndJoinsThemAfterIt() {
+    void servesBothSidesOfNetworkPartitionAndReconnectsThem() {
         var inside = nodes.subscribe(1, NEWS);
         var gone = nodes.subscribe(2, NEWS);
         nodes.silence(2);
@@ -87,7 +87,7 @@ class BrokerTest {
     }
 
     @Test
-    void aRestartedNodeReachesSubscribersWithItsFirstMessage() {
+    void firstMessageOfRestartedNodeReachesSubscribers() {
         nodes.subscribe(0, NEWS);
         var other = nodes.subscribe(1, NEWS);
         nodes.settle();
@@ -100,7 +100,7 @@ class BrokerTest {
     }
 
     @Test
-    void goesOnWithoutAReachableNodeThatNeverAnswers() {
+    void continuesWithoutReachableNodeThatNeverReplies() {
         nodes.silence(2);
         nodes.subscribe(0, NEWS);
         assertEquals(1, publish(1, "a"));
@@ -110,7 +110,7 @@ class BrokerTest {
     }
 
     @Test
-    void theLatestSettingOfEventsReachesAllNodesAndSurvivesARestart() {
+    void latestEventSettingReachesAllNodesAndSurvivesRestart() {
         nodes.await(nodes.at(0).setEvents(EventClasses.parse("KA"), 1_000));
         assertTrue(nodes.at(2).wantsEvents('$'));
         nodes.silence(2);
@@ -152,7 +152,7 @@ class BrokerTest {
     }
 
     @Test
-    void refusesSubscriptionsBeyondTheirMemory() {
+    void rejectsSubscriptionsOverMemoryLimit() {
         var first = nodes.subscribe(0, channel("a".repeat(40_000)));
         Topic second = channel("b".repeat(40_000));
         assertThrows(RejectedExecutionException.class, () -> nodes.subscribe(0, second));

@@ -64,7 +64,7 @@ final class SimulatedBrokers implements Loop {
         for (int node = 0; node < brokers.length; node++) {
             for (int other = 0; other < brokers.length; other++) {
                 if (node != other) {
-                    brokers[node].see(new NodeId(other), boots[other], node != silent && other != silent);
+                    brokers[node].updatePeer(new NodeId(other), boots[other], node != silent && other != silent);
                 }
             }
         }
@@ -146,7 +146,7 @@ final class SimulatedBrokers implements Loop {
         }
 
         @Override
-        public void cut(String reason) {
+        public void disconnect(String reason) {
             isCut = true;
             subscriber.close();
         }

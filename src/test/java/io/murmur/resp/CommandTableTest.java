@@ -40,12 +40,12 @@ class CommandTableTest {
         CommandTable table = table();
         for (CommandFacts facts : table.all()) {
             assertEquals(facts, table.find(facts.name()));
-            assertEquals(facts, table.find(facts.shownName().replace('|', ' ')));
+            assertEquals(facts, table.find(facts.displayName().replace('|', ' ')));
         }
         assertNull(table.find("nosuch"));
         assertNull(table.find(""));
         CommandFacts setName = table.findSubcommand(Request.of("client", "SetName", "a"));
-        assertEquals("client|setname", Objects.requireNonNull(setName).shownName());
+        assertEquals("client|setname", Objects.requireNonNull(setName).displayName());
     }
 
     @Test
@@ -86,7 +86,7 @@ class CommandTableTest {
     }
 
     @Test
-    void namesAnInvalidRow() {
+    void errorNamesInvalidRow() {
         String row = "GET | 2 | readonly | 1 1 1 | string | served | Gets. | -";
         assertNotNull(CommandTable.parse("# comment\n" + row + "\n"));
         for (String wrong : List.of(

@@ -47,7 +47,7 @@ public final class DecoderFuzz {
             Decoded decoded = decoder.next(chunk);
             while (!(decoded instanceof Decoded.Incomplete)) {
                 requests.add(show(decoded));
-                if (decoded instanceof Decoded.Garbage) {
+                if (decoded instanceof Decoded.ProtocolError) {
                     return requests;
                 }
                 decoded = decoder.next(chunk);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class MatchLimitTest {
 
     @Test
-    void endsOnlyAnExpensiveMatch() {
+    void abortsOnlyExpensiveMatches() {
         byte[] name = "a".repeat(4_096).getBytes(US_ASCII);
         MatchLimit limit = new MatchLimit();
         // Use up the budget except for a million steps.

@@ -19,7 +19,7 @@ class ReplyEncoderTest {
         assertBoth("-ERR no such thing\r\n", Reply.error("no such thing"));
         assertBoth("$5\r\nhello\r\n", Reply.bulk("hello"));
         assertBoth("$0\r\n\r\n", Reply.bulk(""));
-        assertBoth("*2\r\n:1\r\n*0\r\n", Reply.listing(Reply.number(1), Replies.EMPTY));
+        assertBoth("*2\r\n:1\r\n*0\r\n", Reply.array(Reply.number(1), Replies.EMPTY));
     }
 
     @Test
@@ -33,13 +33,13 @@ class ReplyEncoderTest {
     @Test
     void writesRepliesThatDifferBetweenVersions() {
         assertReply("$-1\r\n", "_\r\n", Replies.NULL);
-        assertReply("*-1\r\n", "_\r\n", Replies.NO_LISTING);
-        assertReply(":1\r\n", "#t\r\n", new Reply.Truth(true));
-        assertReply(":0\r\n", "#f\r\n", new Reply.Truth(false));
+        assertReply("*-1\r\n", "_\r\n", Replies.NULL_ARRAY);
+        assertReply(":1\r\n", "#t\r\n", new Reply.Bool(true));
+        assertReply(":0\r\n", "#f\r\n", new Reply.Bool(false));
         assertReply("$4\r\na\r\nb\r\n", "=8\r\ntxt:a\r\nb\r\n", new Reply.Verbatim("a\r\nb"));
         assertReply(
-                "*2\r\n$1\r\na\r\n:1\r\n", "%1\r\n$1\r\na\r\n:1\r\n", Reply.pairs(Reply.bulk("a"), Reply.number(1)));
-        assertReply("*1\r\n:7\r\n", "~1\r\n:7\r\n", new Reply.Unordered(List.of(Reply.number(7))));
+                "*2\r\n$1\r\na\r\n:1\r\n", "%1\r\n$1\r\na\r\n:1\r\n", Reply.map(Reply.bulk("a"), Reply.number(1)));
+        assertReply("*1\r\n:7\r\n", "~1\r\n:7\r\n", new Reply.Set(List.of(Reply.number(7))));
     }
 
     @Test
@@ -74,14 +74,14 @@ class ReplyEncoderTest {
 
     @Test
     void refusesAPairWithoutAValue() {
-        assertThrows(IllegalArgumentException.class, () -> Reply.pairs(Reply.bulk("a")));
+        assertThrows(IllegalArgumentException.class, () -> Reply.map(Reply.bulk("a")));
     }
 
     @Test
     void refusesRepliesThatAreNestedTooDeeply() {
         Reply reply = Replies.EMPTY;
         for (int i = 0; i < 20; i++) {
-            reply = Reply.listing(reply);
+            reply = Reply.array(reply);
         }
         Reply deep = reply;
         assertThrows(IllegalArgumentException.class, () -> ReplyEncoder.encode(deep, RespVersion.RESP2));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class ReplyTextTest {
 
     @Test
-    void keepsAnyBytes() {
+    void roundTripsArbitraryBytes() {
         Random random = new Random(1);
         // UTF-8 lead bytes and continuation bytes, including the bytes of U+FFFD, of surrogates and of U+1F480.
         byte[] alphabet = HexFormat.of().parseHex("003f61809fa092b2bdbfc0c3edeff0f4ff");
@@ -30,11 +30,11 @@ final class ReplyTextTest {
     }
 
     @Test
-    void keepsBytesOnTheWayFromTheLeaderToTheClient() {
+    void preservesBytesFromLeaderToClient() {
         String odd = ReplyText.decode(new byte[] {(byte) 0xFE});
         BytesWriter out = new BytesWriter(16);
         ReplyFormat.write(
-                Reply.listing(new Reply.Simple(odd), new Reply.Failure("E", odd), new Reply.Failure("BUSY", "")), out);
+                Reply.array(new Reply.Simple(odd), new Reply.Failure("E", odd), new Reply.Failure("BUSY", "")), out);
 
         byte[] sent = ReplyEncoder.encode(ReplyFormat.read(new BytesReader(out.toByteArray())), RespVersion.RESP2);
 

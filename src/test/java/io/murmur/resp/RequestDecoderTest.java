@@ -73,7 +73,7 @@ class RequestDecoderTest {
     }
 
     @Test
-    void namesTheErrorInMalformedRequests() {
+    void reportsTheErrorInMalformedRequests() {
         assertEquals(List.of("garbage: expected '$', got '+'"), show(decode("*1\r\n+PING\r\n")));
         assertEquals(List.of("garbage: expected '$', got '*'"), show(decode("*1\r\n*1\r\n$4\r\nPING\r\n")));
         assertEquals(List.of("garbage: invalid multibulk length"), show(decode("*x\r\n")));
@@ -90,7 +90,7 @@ class RequestDecoderTest {
         RequestDecoder decoder = new RequestDecoder(LIMITS);
         decode(decoder, ascii("*x\r\n"), 0, 4);
         ByteBuffer more = ByteBuffer.wrap(ascii("PING\r\n"));
-        assertInstanceOf(Decoded.Garbage.class, decoder.next(more));
+        assertInstanceOf(Decoded.ProtocolError.class, decoder.next(more));
         assertEquals(6, more.remaining());
     }
 
@@ -129,7 +129,7 @@ class RequestDecoderTest {
     }
 
     @Test
-    void holdsNothingOfARequestWithMillionsOfArguments() {
+    void doesNotBufferRequestWithMillionsOfArguments() {
         RequestDecoder decoder = new RequestDecoder(new RequestLimits(1 << 20, 1 << 20, 1 << 20, 256));
         byte[] bytes = ascii("*5000000\r\n" + "$1\r\nx\r\n".repeat(999));
         assertEquals(List.of(), decode(decoder, bytes, 0, bytes.length));
@@ -216,7 +216,7 @@ class RequestDecoderTest {
                 return all;
             }
             all.add(next);
-            if (next instanceof Decoded.Garbage) {
+            if (next instanceof Decoded.ProtocolError) {
                 return all;
             }
         }
@@ -237,8 +237,8 @@ class RequestDecoderTest {
                 yield words.toString();
             }
             case Decoded.Announced(var bytes) -> "announced: " + bytes;
-            case Decoded.Skipped(var refusal) -> "skipped: " + refusal.code() + " " + refusal.sentence();
-            case Decoded.Garbage(var sentence) -> "garbage: " + sentence;
+            case Decoded.Skipped(var refusal) -> "skipped: " + refusal.code() + " " + refusal.message();
+            case Decoded.ProtocolError(var sentence) -> "garbage: " + sentence;
         };
     }
 

@@ -36,7 +36,7 @@ final class ScriptCommandsTest {
     }
 
     @Test
-    void listsKeysWithWhatTheScriptHasChanged() {
+    void keyListingIncludesChangesOfTheScript() {
         keys.eval(
                 "for i = 1, 2500 do redis.call('set', 'old' .. i, i); redis.call('rpush', 'list', 'element' .. i) end");
         keys.ask("SET", "ended", "x", "PX", "1");
@@ -68,7 +68,7 @@ final class ScriptCommandsTest {
     }
 
     @Test
-    void countsGoingThroughKeysAsSteps() {
+    void countsKeyIterationAsSteps() {
         keys.eval("for i = 1, 1000 do redis.call('set', i, i) end");
         assertEquals("nil", keys.eval("for i = 1, 101 do redis.call('keys', 'x') end"));
         Aborted refusal =
@@ -105,7 +105,7 @@ final class ScriptCommandsTest {
     }
 
     @Test
-    void passesExceptionsOfTheStoreThroughProtectedCalls() {
+    void propagatesStorageExceptionsThroughProtectedCalls() {
         RuntimeException fault = new UncheckedIOException(new IOException("disk"));
         Workspace failing = new Workspace(
                 key -> {
@@ -132,7 +132,7 @@ final class ScriptCommandsTest {
     }
 
     @Test
-    void leavesNothingForTheNextScript() {
+    void leaksNoStateToTheNextScript() {
         String probe = "return {cjson.encode(1/3), math.random(1e9), #KEYS, tostring({}), ('a'):len(), true}";
         keys.client = new Client(0, true, "", "");
         String before = keys.eval(probe);
@@ -150,7 +150,7 @@ final class ScriptCommandsTest {
     }
 
     @Test
-    void answersErrorsThatHaveNoText() {
+    void reportsErrorsWithoutMessage() {
         assertTrue(keys.eval("error({})").startsWith("-ERR unknown error script: "));
     }
 }

@@ -71,7 +71,7 @@ final class ScriptLimitsTest {
     }
 
     @Test
-    void sharesTheStepsWithinATransaction() {
+    void sharesStepBudgetWithinATransaction() {
         Request half = Request.of("EVAL", "for i = 1, " + ScriptedKeys.LIMITS.scriptSteps() / 2 + " do end", "0");
         Workspace transaction = new Workspace(_ -> null, 0);
         assertEquals(Replies.NULL, keys.engine.run(half, transaction, Client.in(0)));
@@ -79,7 +79,7 @@ final class ScriptLimitsTest {
     }
 
     @Test
-    void countsTheElementsThatCommandsWalkPast() {
+    void countsElementsThatCommandsScan() {
         keys.eval("for i = 1, 4000 do redis.call('rpush', 'l', i) redis.call('sadd', 's', i) end");
         keys.eval("redis.call('hset', 'h', ('a'):rep(4000), 1)");
         for (String command : List.of(
@@ -132,7 +132,7 @@ final class ScriptLimitsTest {
     }
 
     @Test
-    void looksAtTheTimeWhileItRuns() {
+    void checksTimeLimitWhileRunning() {
         StoredKeys late = new StoredKeys() {
             @Override
             public @Nullable Item find(Key key) {
@@ -151,7 +151,7 @@ final class ScriptLimitsTest {
     }
 
     @Test
-    void namesTheLimitThatWasPassed() {
+    void errorNamesExceededLimit() {
         assertTrue(reasonFor("string.rep('a', 2^26)").contains("64 MiB of memory"));
         assertTrue(reasonFor("local function f() f() end f()").contains("200 levels"));
     }
@@ -187,7 +187,7 @@ final class ScriptLimitsTest {
     }
 
     @Test
-    void throwsOnlyErrorsOfLuaForRandomArguments() {
+    void throwsOnlyLuaErrorsForRandomArguments() {
         String script = """
             math.randomseed(ARGV[1])
             local values = {0, 1, -1, 2, 40, 0.5, 2^31, -2^31, 1/0, 0/0, 1e300, '', 'a', '%', '=', '%s%c%x', '(.)%1',

@@ -23,7 +23,7 @@ final class ArrivalsTest {
     private void command(long node, long name) {
         NodeId from = new NodeId(node);
         var submit = new GroupMessage.Submit(
-                new GroupMessage.Name(new Caller(from, 1), name, 1),
+                new GroupMessage.AttemptId(new Caller(from, 1), name, 1),
                 1,
                 0,
                 false,

@@ -87,7 +87,7 @@ final class AuditsTest {
     }
 
     @Test
-    void namesRowsThatDiffer() throws IOException {
+    void reportsRowsThatDiffer() throws IOException {
         write(0, KEYS);
         Key changed = Key.of("key7");
         Key missing = Key.of("key8");
@@ -117,7 +117,7 @@ final class AuditsTest {
     }
 
     @Test
-    void saysWhoDoesNotAnswer() {
+    void reportsSilentReplica() {
         write(0, 10);
         shards.kill(2);
         ComparedReplicas found = shards.compare(0, true, PARTITION).getFirst();

@@ -25,26 +25,26 @@ final class BusyNodesTest implements ShardLinks {
     }
 
     @Test
-    void nodeIsBusyWhileItSaysSo() {
+    void nodeIsBusyWhileItReportsLateBatches() {
         leader.tick();
-        assertFalse(caller.delays(LEADER));
+        assertFalse(caller.isDelayed(LEADER));
         leader.noteLateBatch();
         leader.tick();
         pass(9, 100);
-        assertTrue(leader.delays(LEADER));
-        assertTrue(caller.delays(LEADER));
-        assertFalse(caller.delays(CALLER));
+        assertTrue(leader.isDelayed(LEADER));
+        assertTrue(caller.isDelayed(LEADER));
+        assertFalse(caller.isDelayed(CALLER));
         leader.tick();
         pass(1, 100);
-        assertFalse(caller.delays(LEADER));
+        assertFalse(caller.isDelayed(LEADER));
     }
 
     @Test
-    void ownStallExcusesOthersForAMoment() {
+    void ownStallBrieflyExtendsTimeoutsForOthers() {
         pass(1, 10_000);
-        assertTrue(caller.delays(LEADER));
+        assertTrue(caller.isDelayed(LEADER));
         pass(5, 100);
-        assertFalse(caller.delays(LEADER));
+        assertFalse(caller.isDelayed(LEADER));
     }
 
     @Override

@@ -78,7 +78,7 @@ class ClientCommandsTest {
     }
 
     @Test
-    void whoWaitedTooLongInLineIsToldSo() {
+    void commandThatWaitsTooLongFailsAsOverloaded() {
         submit(1, BYTES_MAX, MINUTE_MILLIS);
         submit(2, BYTES_MAX, 0);
         submit(3, BYTES_MAX, MINUTE_MILLIS);

@@ -34,7 +34,7 @@ final class CountingProtocol implements GroupProtocol {
     }
 
     @Override
-    public String word() {
+    public String name() {
         return "counting";
     }
 
@@ -100,14 +100,14 @@ final class CountingProtocol implements GroupProtocol {
             if (message instanceof GroupMessage.Submit submit) {
                 long next = ++count;
                 Objects.requireNonNull(host).write(out -> out.varint(next));
-                replies.add(new GroupMessage.Answered(submit.name(), Reply.number(next), 0));
+                replies.add(new GroupMessage.Answered(submit.attemptId(), Reply.number(next), 0));
             }
         }
 
         @Override
         public void synced() {
             replies.forEach(reply ->
-                    Objects.requireNonNull(host).send(reply.name().caller().node(), reply));
+                    Objects.requireNonNull(host).send(reply.attemptId().caller().node(), reply));
             replies.clear();
         }
 
@@ -118,8 +118,8 @@ final class CountingProtocol implements GroupProtocol {
         }
 
         @Override
-        public GroupMessage.Standing standing() {
-            return new GroupMessage.Standing(count, GroupMessage.Condition.WHOLE, null);
+        public GroupMessage.ReplicaStatus standing() {
+            return new GroupMessage.ReplicaStatus(count, GroupMessage.Condition.WHOLE, null);
         }
 
         @Override

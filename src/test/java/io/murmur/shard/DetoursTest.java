@@ -71,7 +71,7 @@ class DetoursTest {
     }
 
     @Test
-    void dropsWhatWasMeantForAnEarlierProcess() {
+    void dropsFramesForEarlierProcess() {
         pass(100);
         nodes.set(2, started(2, 2));
         nodes.get(0).send(IDS.get(2), new byte[] {7});

@@ -12,7 +12,7 @@ import io.murmur.engine.Sequenced;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.storage.Directories;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import java.io.IOException;
@@ -65,13 +65,13 @@ final class DiskWatchTest {
     }
 
     @Test
-    void startedShardReportsAFullDiskUntilItHasHadRoom() {
-        shards.setRoom(0, Room.NONE);
+    void startedShardReportsFullDiskUntilSpaceIsFreed() {
+        shards.setRoom(0, FreeSpace.NONE);
         shards.watchDisk(0);
         shards.await(0, shard -> "waits for free disk space".equals(shard.startObstacle()));
-        shards.setRoom(0, Room.RESERVE);
+        shards.setRoom(0, FreeSpace.RESERVE);
         shards.await(0, shard -> shard.startObstacle() == null);
-        shards.setRoom(0, Room.NONE);
+        shards.setRoom(0, FreeSpace.NONE);
         awaitState(0, DiskStates.State.FULL);
         shards.await(0, shard -> shard.startObstacle() == null);
     }
@@ -79,22 +79,22 @@ final class DiskWatchTest {
     @Test
     void leaderWithFullDiskLetsOthersLeadAndReturns() {
         shards.watchDisk(0);
-        shards.setRoom(0, Room.NONE);
+        shards.setRoom(0, FreeSpace.NONE);
         ShardWorkload.run(shards, 1, STEPS, 2 * STEPS);
         awaitState(0, DiskStates.State.FULL);
         ShardWorkload.run(shards, 0, 2 * STEPS, 3 * STEPS);
-        shards.setRoom(0, Room.ENOUGH);
+        shards.setRoom(0, FreeSpace.ENOUGH);
         awaitState(0, DiskStates.State.FINE);
         assertFirstIsWhole(3 * STEPS);
     }
 
     @Test
-    void logWithoutRoomForSegmentsUsesItsOwnAgain() {
+    void logReusesSegmentsWhenDiskIsFull() {
         shards.setRoomForSegments(0, false);
         // Small records fill the log long before the rows are worth a flush.
         for (int i = 1; i <= 1_200; i++) {
             assertEquals(
-                    new Reply.Whole(i), shards.ask(0, 0, 1, "INCR", "small").join());
+                    new Reply.Int(i), shards.ask(0, 0, 1, "INCR", "small").join());
         }
         awaitState(0, DiskStates.State.FINE);
         shards.setRoomForSegments(0, true);
@@ -106,7 +106,7 @@ final class DiskWatchTest {
         shards.watchDisk(2);
         for (int place = 0; place < 2; place++) {
             shards.watchDisk(place);
-            shards.setRoom(place, Room.RESERVE);
+            shards.setRoom(place, FreeSpace.RESERVE);
             awaitState(place, DiskStates.State.NEARLY_FULL);
         }
         for (int place = 0; place < 3; place++) {
@@ -121,7 +121,7 @@ final class DiskWatchTest {
         assertEquals(
                 ShardClients.DISK_FULL,
                 shards.ask(0, 0, 1, false, List.of(), remembered).join());
-        shards.setRoom(1, Room.ENOUGH);
+        shards.setRoom(1, FreeSpace.ENOUGH);
         awaitState(1, DiskStates.State.FINE);
         ShardWorkload.assertHolds(shards, 0, STEPS);
     }
@@ -130,12 +130,12 @@ final class DiskWatchTest {
     void deletesWhileAllDisksAreDownToTheirReserveButNotBelow() {
         for (int place = 0; place < 3; place++) {
             shards.watchDisk(place);
-            shards.setRoom(place, Room.RESERVE);
+            shards.setRoom(place, FreeSpace.RESERVE);
             awaitState(place, DiskStates.State.NEARLY_FULL);
         }
-        assertEquals(new Reply.Whole(1), shards.ask(0, 0, 1, "del", "count").join());
+        assertEquals(new Reply.Int(1), shards.ask(0, 0, 1, "del", "count").join());
         for (int place = 0; place < 2; place++) {
-            shards.setRoom(place, Room.NONE);
+            shards.setRoom(place, FreeSpace.NONE);
             awaitState(place, DiskStates.State.FULL);
         }
         assertEquals(ShardClients.DISK_FULL, shards.ask(2, 1, 1, "DEL", "count").join());
@@ -163,7 +163,7 @@ final class DiskWatchTest {
                 place,
                 shard -> shard.disk.isDamaged()
                         && Objects.requireNonNull(shard.disk.repair())
-                                .obstacleTold()
+                                .lastObstacle()
                                 .contains(words));
     }
 
@@ -172,7 +172,7 @@ final class DiskWatchTest {
     }
 
     @Test
-    void scrubFindsDamageThatNobodyReadsAndNodeFetchesAnew() throws IOException {
+    void scrubFindsUnreadDamageAndNodeRefetchesRows() throws IOException {
         RowScrub scrub = shards.watchDisk(0);
         shards.await(0, _ -> scrub.rows() > 3 * STEPS);
         assertEquals(0, scrub.flaws());
@@ -204,7 +204,7 @@ final class DiskWatchTest {
     }
 
     @Test
-    void keepsItsFilesWhileAnotherReplicaIsAway() throws IOException {
+    void keepsItsFilesWhileAnotherReplicaIsDown() throws IOException {
         shards.kill(2);
         corrupt(0);
         shards.watchDisk(0);

@@ -9,7 +9,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +45,7 @@ final class IdleGroupTest {
         shards.restartAll(3_600_000);
         for (int i = 1; i <= 3; i++) {
             assertEquals(
-                    new Reply.Whole(i), shards.ask(2, IDLE, 1, "INCR", "idle").join());
+                    new Reply.Int(i), shards.ask(2, IDLE, 1, "INCR", "idle").join());
         }
         shards.kill(2);
         shards.kill(0);
@@ -76,7 +76,7 @@ final class IdleGroupTest {
     }
 
     @Test
-    void keepsTheWholeLogWithoutTheRule() throws IOException {
+    void keepsWholeLogWithoutSafeguard() throws IOException {
         shards.safeguards = Safeguards.without(Safeguard.RELEASE_IDLE_LOG);
         strandEntries();
         assertTrue(segmentsAfterWriting() >= SEGMENTS_WRITTEN);
@@ -87,7 +87,7 @@ final class IdleGroupTest {
         shards.kill(0);
         for (int place = 1; place < 3; place++) {
             shards.watchDisk(place);
-            shards.setRoom(place, Room.NONE);
+            shards.setRoom(place, FreeSpace.NONE);
         }
         shards.start(0);
         shards.on(0, Shard::catchUpAfterStart);

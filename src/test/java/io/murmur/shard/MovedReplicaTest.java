@@ -77,12 +77,12 @@ final class MovedReplicaTest {
         shards.kill(2);
         shards.start(2);
         assertEquals(
-                Reply.listing(Reply.bulk("old"), Reply.bulk("new"), Replies.NULL),
+                Reply.array(Reply.bulk("old"), Reply.bulk("new"), Replies.NULL),
                 ask("MGET", "kept", "changed", "deleted"));
     }
 
     @Test
-    void bringsNothingBackFromAReplicaThatWasDropped() {
+    void restoresNoRowsOfDroppedReplica() {
         stage(2, shards.nodeAt(2), null, false);
         stage(2, shards.nodeAt(2), null, true);
         settle(0, 1, 2);
@@ -98,7 +98,7 @@ final class MovedReplicaTest {
     }
 
     @Test
-    void copiesAgainAfterAMoveWasAbortedWhileItsNodeWasAway() {
+    void copiesAgainAfterMoveWasAbortedWhileNodeWasDown() {
         stage(2, shards.nodeAt(2), null, false);
         shards.kill(2);
         settle(0, 1);
@@ -110,7 +110,7 @@ final class MovedReplicaTest {
     }
 
     @Test
-    void goesOnWhenItsNodeHasMissedThatItWasDroppedAndAddedAgain() {
+    void continuesIfNodeMissedBeingDroppedAndAddedAgain() {
         stage(2, shards.nodeAt(2), null, false);
         shards.kill(2);
         settle(0, 1);

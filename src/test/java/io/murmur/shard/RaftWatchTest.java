@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.consensus.group.GroupId;
 import io.murmur.shard.raft.ElectionReason;
 import io.murmur.shard.raft.RaftFigures;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -89,7 +89,7 @@ final class RaftWatchTest {
     @Test
     void namesFullDiskAsReason() {
         shards.watchDisk(0);
-        shards.setRoom(0, Room.NONE);
+        shards.setRoom(0, FreeSpace.NONE);
         await(0, jobs -> shards.figures(0).view().isPaused() && jobs.local().leaders() == 0);
         write(1);
         awaitLine("This node is now the leader of namespace jobs .*: the disk of the previous leader n1 is full.*");
@@ -129,7 +129,7 @@ final class RaftWatchTest {
     void countsGroupsWhoseDisksRefuseWrites() {
         for (int place = 0; place < 2; place++) {
             shards.watchDisk(place);
-            shards.setRoom(place, Room.RESERVE);
+            shards.setRoom(place, FreeSpace.RESERVE);
         }
         await(2, jobs -> jobs.withoutMajority() == 1);
     }

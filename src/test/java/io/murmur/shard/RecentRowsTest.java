@@ -75,22 +75,22 @@ final class RecentRowsTest {
 
         assertNull(cache.find(GROUP, KEY));
         assertEquals(ending(50, 3), cache.find(GROUP, other));
-        assertEquals(List.of(other), caching.endedBy(50, 10));
+        assertEquals(List.of(other), caching.expiredBy(50, 10));
     }
 
     @Test
-    void findsWhatHasEnded() {
-        assertEquals(List.of(), rows.endedBy(99, 10));
-        assertEquals(List.of(KEY), rows.endedBy(100, 10));
+    void findsExpiredKeys() {
+        assertEquals(List.of(), rows.expiredBy(99, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
     }
 
     @Test
-    void forgetsEndOfReplacedRow() throws IOException {
+    void forgetsExpiryOfReplacedRow() throws IOException {
         rows.put(KEY, ending(500, 2));
-        assertEquals(List.of(), rows.endedBy(100, 10));
+        assertEquals(List.of(), rows.expiredBy(100, 10));
         settle();
-        assertEquals(List.of(), rows.endedBy(100, 10));
-        assertEquals(List.of(KEY), rows.endedBy(500, 10));
+        assertEquals(List.of(), rows.expiredBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(500, 10));
     }
 
     /// A follower asks for one key, and under load it nearly always has one among its recent rows.
@@ -99,33 +99,33 @@ final class RecentRowsTest {
         rows.remove(KEY);
         settle();
         rows.put(Key.of("recent"), ending(150, 2));
-        assertEquals(List.of(Key.of("recent")), rows.endedBy(200, 1));
+        assertEquals(List.of(Key.of("recent")), rows.expiredBy(200, 1));
         assertEquals(
                 List.of(),
-                stored.endedBy(GROUP, StoredRows.ExpiryMark.at(0), 200, 10, (_, _) -> StoredRows.End.DUE)
+                stored.expiredBy(GROUP, StoredRows.ExpiryMark.at(0), 200, 10, (_, _) -> StoredRows.ExpiryStatus.DUE)
                         .keys());
     }
 
     @Test
     void keepsExpiryOfKeyThatReturnsDuringAMassExpiry() throws IOException {
-        assertEquals(List.of(KEY), rows.endedBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
         rows.remove(KEY);
         rows.put(KEY, ending(100, 2));
         settle();
 
-        assertEquals(List.of(KEY), rows.endedBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
         rows.remove(KEY);
         settle();
-        assertEquals(List.of(), rows.endedBy(100, 10));
+        assertEquals(List.of(), rows.expiredBy(100, 10));
         assertEquals(Item.NEVER, rows.nextExpiryMillis());
     }
 
     @Test
-    void keepsEndThatIsWrittenAgain() throws IOException {
+    void keepsExpiryThatIsWrittenAgain() throws IOException {
         rows.put(KEY, ending(100, 2));
-        assertEquals(List.of(KEY), rows.endedBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
         settle();
-        assertEquals(List.of(KEY), rows.endedBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
     }
 
     /// Beyond a limit the number of rows is an estimate.
@@ -142,7 +142,7 @@ final class RecentRowsTest {
 
     @Test
     void pageThatCouldNotBeReadIsNotEmpty() {
-        RecentRows.Reading failed = rows.read(new WantedRows(null, 5));
+        RecentRows.BackgroundRead failed = rows.read(new WantedRows(null, 5));
         rows.loaded(failed);
         assertEquals(rows.after(new WantedRows(null, 5)), rows.afterInMemory(new WantedRows(null, 5)));
         assertEquals(1, rows.afterInMemory(new WantedRows(null, 5)).size());

@@ -62,7 +62,7 @@ final class ShardTest {
 
     /// The test writes enough for several log segments, so that some are released.
     @Test
-    void keepsWhatItHasAnsweredWhenAllNodesAreKilled() {
+    void keepsAcknowledgedWritesWhenAllNodesAreKilled() {
         try (ThreeShards shards = new ThreeShards(folder)) {
             for (int round = 0; round < 3; round++) {
                 count(shards, round * 500, 500);
@@ -102,7 +102,7 @@ final class ShardTest {
     }
 
     @Test
-    void nodeThatWasAwayGetsWhatHasChanged() {
+    void returningNodeReceivesMissedChanges() {
         String large = "x".repeat(10_000);
         try (ThreeShards shards = new ThreeShards(folder)) {
             for (int i = 0; i < 100; i++) {
@@ -139,7 +139,7 @@ final class ShardTest {
 
     /// All nodes were restored from backups, and an operator has declared that no other data exists.
     @Test
-    void goesOnWithWhatIsLeft() {
+    void continuesWithRemainingDataAfterRecovery() {
         try (ThreeShards shards = new ThreeShards(folder)) {
             count(shards, 0, 100);
             shards.incarnation = 2;
@@ -166,7 +166,7 @@ final class ShardTest {
     }
 
     @Test
-    void countsOnWhileNodesAreKilledInTurn() {
+    void keepsCountingWhileNodesAreKilledInTurn() {
         try (ThreeShards shards = new ThreeShards(folder)) {
             int acknowledged = 0;
             int unknown = 0;
@@ -176,8 +176,8 @@ final class ShardTest {
                 for (int i = 0; i < 50; i++) {
                     Reply answer = shards.ask((dead + 1 + i % 2) % 3, 0, i, "INCR", "count")
                             .join();
-                    acknowledged += answer instanceof Reply.Whole ? 1 : 0;
-                    unknown += answer instanceof Reply.Whole ? 0 : 1;
+                    acknowledged += answer instanceof Reply.Int ? 1 : 0;
+                    unknown += answer instanceof Reply.Int ? 0 : 1;
                 }
                 shards.start(dead);
             }

@@ -74,7 +74,7 @@ public final class ShardWorkload {
     }
 
     private static Reply answerTo(int step) {
-        return new Reply.Listing(List.of(new Reply.Whole(step / ThreeShards.PARTITIONS + 1), Replies.OK));
+        return new Reply.Array(List.of(new Reply.Int(step / ThreeShards.PARTITIONS + 1), Replies.OK));
     }
 
     static String valueOf(int step) {
@@ -100,7 +100,7 @@ public final class ShardWorkload {
             Reply count =
                     shards.ask(place, partition, 1, "INCRBY", "count", "0").join();
             steps += (int)
-                    assertInstanceOf(Reply.Whole.class, count, count::toString).value();
+                    assertInstanceOf(Reply.Int.class, count, count::toString).value();
         }
         assertTrue(
                 steps == acknowledged || steps == acknowledged + 1,

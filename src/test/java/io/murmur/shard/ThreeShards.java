@@ -17,7 +17,7 @@ import io.murmur.consensus.group.Served;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import io.murmur.log.LogSettings;
@@ -29,7 +29,7 @@ import io.murmur.resp.Request;
 import io.murmur.shard.raft.RaftNames;
 import io.murmur.shard.raft.RaftProtocol;
 import io.murmur.shard.raft.RaftStatistics;
-import io.murmur.storage.Room;
+import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RocksRows;
 import io.murmur.storage.rows.RowScrub;
@@ -80,7 +80,7 @@ final class ThreeShards implements AutoCloseable {
         private final RowScrub scrub = new RowScrub(new ScrubSettings(50, 1L << 30, 1 << 16));
         private final RaftStatistics figures = new RaftStatistics();
         private final StorageCounters commits = new StorageCounters();
-        private volatile Room room = Room.ENOUGH;
+        private volatile FreeSpace room = FreeSpace.ENOUGH;
         private volatile boolean hasRoomForSegments = true;
         private volatile @Nullable Shard shard;
 
@@ -177,7 +177,7 @@ final class ThreeShards implements AutoCloseable {
 
     void start(int place) {
         Node node = nodes.get(place);
-        var supplies = new ShardSupplies(
+        var supplies = new ShardDependencies(
                 node.id,
                 new TreeMap<>(partitions),
                 view -> protocols.apply(
@@ -200,7 +200,7 @@ final class ThreeShards implements AutoCloseable {
                     failed.complete(message);
                 },
                 failures::add);
-        node.figures.logIsIn(new ShardDirectory(folderOf(place)).log());
+        node.figures.setLogDirectory(new ShardDirectory(folderOf(place)).log());
         on(node, () -> node.shard = new Shard(new ShardDirectory(folderOf(place)), settingsOf(node), supplies));
     }
 
@@ -274,7 +274,7 @@ final class ThreeShards implements AutoCloseable {
         return !one.equals(other) && cut.containsAll(List.of(one, other));
     }
 
-    void setRoom(int place, Room room) {
+    void setRoom(int place, FreeSpace room) {
         nodes.get(place).room = room;
     }
 
@@ -520,8 +520,8 @@ final class ThreeShards implements AutoCloseable {
         }
 
         @Override
-        public Surroundings surroundingsOf(GroupId group) {
-            return new Surroundings() {
+        public CommandEnvironment surroundingsOf(GroupId group) {
+            return new CommandEnvironment() {
                 @Override
                 public boolean reportsQueueTime() {
                     return true;

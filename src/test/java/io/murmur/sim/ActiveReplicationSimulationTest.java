@@ -26,27 +26,27 @@ class ActiveReplicationSimulationTest {
     /// time as long as they still detect it.
     private static final Map<Safeguard, Long> LIKELY = Map.ofEntries(
             Map.entry(Safeguard.ADOPT_WHEN_COMPLETE, 399L),
-            Map.entry(Safeguard.ANSWER_IN_TURN, 66L),
-            Map.entry(Safeguard.CHANGE_WHAT_IS_KNOWN, 71L),
+            Map.entry(Safeguard.ORDER_AT_FIRST_REPLICA, 66L),
+            Map.entry(Safeguard.DELTA_NEEDS_BASE, 71L),
             Map.entry(Safeguard.COUNTER_LEASE, 23L),
-            Map.entry(Safeguard.HAND_OVER_REFUSED, 88L),
+            Map.entry(Safeguard.FORWARD_REFUSED_WRITE, 88L),
             Map.entry(Safeguard.PURGE_NEEDS_ALL, 49L),
             Map.entry(Safeguard.READ_REPAIR, 40L),
-            Map.entry(Safeguard.READ_WHAT_LISTS_DIFFER_IN, 94L),
-            Map.entry(Safeguard.READ_WHAT_WAS_SEEN, 22L),
+            Map.entry(Safeguard.READ_DISPUTED_KEYS, 94L),
+            Map.entry(Safeguard.MONOTONIC_SESSION_READS, 22L),
             Map.entry(Safeguard.REFUSE_SEEN_BEFORE, 82L),
-            Map.entry(Safeguard.RELEASE_WHAT_IS_HOME, 130L),
-            Map.entry(Safeguard.STOP_WHEN_PUT_BACK, 6L),
-            Map.entry(Safeguard.SUBTRACT_WHAT_WAS_SUPERSEDED, 160L),
+            Map.entry(Safeguard.RELEASE_AFTER_HANDOFF, 130L),
+            Map.entry(Safeguard.STOP_ON_OLD_COPY, 6L),
+            Map.entry(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS, 160L),
             Map.entry(Safeguard.SUPERSEDE_ROUND, 25L),
-            Map.entry(Safeguard.SUPERSEDE_WHAT_WAS_SEEN, 79L),
-            Map.entry(Safeguard.TELL_AGAIN, 90L),
-            Map.entry(Safeguard.UNITE_AFTER_ASKING, 7L),
-            Map.entry(Safeguard.UNREAD_IS_NOT_LOOKED_FOR, 85L),
-            Map.entry(Safeguard.WEED_AFTER_LOSS, 109L));
+            Map.entry(Safeguard.SUPERSEDE_SESSION_READS, 79L),
+            Map.entry(Safeguard.NOTIFY_UNTIL_FETCHED, 90L),
+            Map.entry(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 7L),
+            Map.entry(Safeguard.SKIP_UNREADABLE_EVENTS, 85L),
+            Map.entry(Safeguard.DROP_PURGED_AFTER_LOSS, 109L));
 
     @Test
-    void keepsItsPromisesUnderFaults() {
+    void keepsGuaranteesUnderFaults() {
         LeaderlessSeeds.WITHOUT_MOVES.check();
     }
 
@@ -60,23 +60,23 @@ class ActiveReplicationSimulationTest {
     /// Only one run in several hundred needs each of these safeguards, so the test names a seed for each.
     @Test
     void needsSafeguardsOfElementChanges() {
-        assertNeededWithoutOrderedAnswers(Safeguard.LEARN_OF_ELEMENTS, 733);
-        assertNeededWithoutOrderedAnswers(Safeguard.SECOND_OPINION, 784);
-        assertNeededWithoutOrderedAnswers(Safeguard.TAKE_BACK_WRONG_TYPE, 954);
+        assertNeededWithoutOrderedAnswers(Safeguard.REDO_STALE_ELEMENT_CHANGE, 733);
+        assertNeededWithoutOrderedAnswers(Safeguard.CONFIRM_REJECTION, 784);
+        assertNeededWithoutOrderedAnswers(Safeguard.UNDO_WRONG_TYPE, 954);
     }
 
     /// Without the safeguard, an addition to a HyperLogLog brings back elements that were deleted at other
     /// replicas.
     @Test
-    void unitesHyperLogLogsAfterAskingReplicas() {
-        assertNeeded(Safeguard.UNITE_AFTER_ASKING, 7);
+    void mergesHyperLogLogsAfterReadingReplicas() {
+        assertNeeded(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 7);
         assertEquals(List.of(), Simulation.run(1_297, Safeguards.ALL).violations());
     }
 
     /// In these seeds, the node that wrote or read still held old data next to the new value. The other replicas
     /// had purged the old data.
     @Test
-    void asksAgainReplicasThatPurgedTheKey() {
+    void rereadsReplicasThatPurgedTheKey() {
         for (long seed : new long[] {22_876, 815_614}) {
             assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
         }
@@ -85,7 +85,7 @@ class ActiveReplicationSimulationTest {
     /// In this seed, a write that needs all replicas was returned to a read of two replicas. The third replica then
     /// executed the client's retry.
     @Test
-    void findsEarlierTryThatReadersMayHaveSeen() {
+    void retryFindsEarlierAttemptThatReadersMayHaveSeen() {
         assertEquals(List.of(), Simulation.run(206_127, Safeguards.ALL).violations());
     }
 
@@ -191,17 +191,17 @@ class ActiveReplicationSimulationTest {
                 List.of(), Simulation.run(seed, Safeguards.without(safeguard)).violations());
     }
 
-    /// Works like [#assertNeeded], but with `ANSWER_IN_TURN` switched off. Each node then executes the writes of
-    /// its own clients, as happens on both sides of a network partition. With that safeguard on, concurrent writes
+    /// Works like [#assertNeeded], but with `ORDER_AT_FIRST_REPLICA` switched off. Each node then executes the writes
+    /// of its own clients, as happens on both sides of a network partition. With that safeguard on, concurrent writes
     /// meet at the first replica, which usually knows all elements.
     private static void assertNeededWithoutOrderedAnswers(Safeguard safeguard, long seed) {
         assertEquals(
                 List.of(),
-                Simulation.run(seed, Safeguards.without(Safeguard.ANSWER_IN_TURN))
+                Simulation.run(seed, Safeguards.without(Safeguard.ORDER_AT_FIRST_REPLICA))
                         .violations());
         assertNotEquals(
                 List.of(),
-                Simulation.run(seed, Safeguards.without(Safeguard.ANSWER_IN_TURN, safeguard))
+                Simulation.run(seed, Safeguards.without(Safeguard.ORDER_AT_FIRST_REPLICA, safeguard))
                         .violations());
     }
 
@@ -212,7 +212,7 @@ class ActiveReplicationSimulationTest {
                 "CONFIRM_START",
                 "FORMATION_NEEDS_ALL",
                 "BLANK_DOES_NOT_VOTE_IN_FORMED",
-                "FOUNDER_HEEDS_MEMBERS",
+                "FOUNDER_WAITS_FOR_MEMBERS",
                 "REPORT_RAFT_PROGRESS",
                 "TOKEN_EXCEEDS_LAST",
                 "TOKEN_FOLLOWS_TIME",
@@ -222,7 +222,7 @@ class ActiveReplicationSimulationTest {
                 "NOTICE_SHRUNK_LOG",
                 "RELEASE_IDLE_LOG",
                 "RELEASE_AFTER_FLUSH",
-                "FORGET_OWN_PAST",
+                "FORGET_OWN_EARLIER_EVENTS",
                 "WRITE_WAITS_FOR_LOCK",
                 "READ_WAITS_FOR_PREPARED",
                 "LIST_WAITS_FOR_PREPARED",
@@ -244,7 +244,7 @@ class ActiveReplicationSimulationTest {
                 "PRESUME_ABORT_IN_OWN_LINEAGE",
                 "TAKE_PAGE_NUMBERS_AT_PREPARE",
                 "READ_FROM_MAJORITY",
-                "DECIDE_WHAT_WAS_FOUND",
+                "REACCEPT_FOUND_VALUE",
                 "PROMISE_OUTLIVES_PROCESS",
                 "PURGE_RAISES_FLOOR",
                 "REMEMBER_PURGED",
@@ -257,40 +257,40 @@ class ActiveReplicationSimulationTest {
                 "REPEAT_INVALIDATION",
                 "BOOTSTRAP_FROM_ENOUGH",
                 "READ_AGAIN",
-                "LEARN_OF_ELEMENTS",
-                "TAKE_BACK_WRONG_TYPE",
-                "COUNT_WHO_REMEMBERS",
+                "REDO_STALE_ELEMENT_CHANGE",
+                "UNDO_WRONG_TYPE",
+                "RETRY_CHECK_NEEDS_HISTORY",
                 "REMEMBER_OPERATIONS",
-                "HEED_LOOKING_UP",
-                "FORGET_WITH_WHAT_IS_LOST",
+                "REFUSE_FORWARD_AFTER_LOOKUP",
+                "FORGET_OPERATIONS_AFTER_LOST_EVENT",
                 "RESTORE_FROM_ENOUGH",
-                "RESTORE_WHAT_LIVED",
-                "STAND_IN_AGAIN",
-                "SECOND_OPINION",
+                "RESTORE_ALL_EVENTS",
+                "FALLBACK_ACCEPTS_AGAIN",
+                "CONFIRM_REJECTION",
                 "ADOPT_WHEN_STORED",
-                "VOTES_OF_ONE_TIME",
-                "VOUCH_WITHOUT_GAPS",
-                "VOUCH_IS_SYNCED",
-                "DELETE_WHAT_HAS_ENDED",
+                "VOTES_OF_SAME_INCARNATIONS",
+                "PURGE_VOTE_WITHOUT_GAPS",
+                "PURGE_VOTE_IS_SYNCED",
+                "DELETE_BEFORE_PURGE",
                 "ADD_ONCE",
-                "ADD_TO_WHAT_LIVES",
+                "REDO_INCREMENT_OF_ENDED_KEY",
                 "NEWEST_REPORT_WINS",
-                "OUTDO_OWN_PAST",
+                "SUPERSEDE_OWN_OLD_REPORTS",
                 "MERGE_USERS",
                 "SYNC_EVERY_SEGMENT",
                 "STOP_AFTER_FAILURE",
                 "WRITE_AGAIN_AT_START",
                 "SKIP_LOST_RECORDS",
                 "REFUSE_DAMAGED_END",
-                "HEED_LATER_RECORDS",
+                "CHECK_LATER_RECORDS",
                 "LIST_SEGMENTS_FIRST",
                 "VOTE_IS_SYNCED",
                 "APPEND_IS_SYNCED",
                 "COMMIT_OWN_TERM",
-                "CUT_WHERE_TERMS_DIFFER",
+                "TRUNCATE_ONLY_ON_CONFLICT",
                 "FOLLOW_AFTER_RESTART",
                 "CONFIRM_READS",
-                "ANSWER_WHAT_IS_COMMITTED",
+                "ANSWER_AFTER_COMMIT",
                 "REMEMBER_RESULTS",
                 "KEEP_ORDER_OF_CONNECTION",
                 "RUN_ONCE_PER_TERM",
@@ -303,9 +303,9 @@ class ActiveReplicationSimulationTest {
                 "END_WAIT_BETWEEN_ATTEMPTS",
                 "ANNOUNCE_ONCE",
                 "KEEP_PROMISE",
-                "PROPOSE_WHAT_MAY_BE_CHOSEN",
+                "PROPOSE_LATEST_ACCEPTED",
                 "VOID_NEEDS_ALL",
-                "VOID_WHAT_IS_NOWHERE",
+                "VOID_NEEDS_NO_COPIES",
                 "RECOVER_FROM_ALL",
                 "REFUSE_DECLARED_LOST",
                 "ASK_BOTH_LISTS",
@@ -318,15 +318,15 @@ class ActiveReplicationSimulationTest {
                 "FETCH_FROM_REPLICAS",
                 "FILLED_NEEDS_ALL_VOTES",
                 "PROVISIONAL_VOTE_NEEDS_ALL",
-                "WEED_WITH_ENOUGH",
-                "AGREE_WHEN_WEEDED",
+                "DROP_PURGED_WITH_QUORUM",
+                "AGREE_AFTER_DROPPING_PURGED",
                 "WAIT_FOR_LEAVING_REPLICA",
                 "REFUSE_RESERVED_KEYS",
                 "SEARCH_AFTER_WRITES",
                 "END_BATCH_BEFORE_EPOCH",
                 "REFUSE_PAGE_BEHIND_LOG"
             })
-    void noticesWhenSafeguardIsOff(Safeguard off) {
+    void detectsDisabledSafeguard(Safeguard off) {
         int seeds = seedsToNotice(off);
         boolean caught = isNoticed(off, LIKELY.getOrDefault(off, 0L))
                 || LongStream.range(0, seeds).parallel().anyMatch(seed -> isNoticed(off, seed));
@@ -350,26 +350,26 @@ class ActiveReplicationSimulationTest {
                     CHECK_TARGET,
                     EXCHANGE -> 10;
             case SUPERSEDE_ROUND, SUPERSEDE_UNDER_NEW_DOT -> 40;
-            case SURVEY_BETWEEN_BATCHES, ADOPT_WHEN_COMPLETE, UNREAD_IS_NOT_LOOKED_FOR -> 2000;
-            case RELEASE_WHAT_IS_HOME, FILL_WHAT_IS_HOME -> 1000;
-            case PURGE_NEEDS_ALL, REFUSE_SEEN_BEFORE, WEED_AFTER_LOSS -> 400;
-            case LIST_FROM_ENOUGH, READ_WHAT_LISTS_DIFFER_IN -> 400;
-            case READ_REPAIR, READ_WHAT_WAS_SEEN, SUPERSEDE_WHAT_WAS_SEEN -> 100;
-            case CHANGE_WHAT_IS_KNOWN -> 200;
-            case TELL_AGAIN -> 1000;
-            case VOID_WHAT_HAS_ENDED -> 10;
-            case UNITE_AFTER_ASKING, ANSWER_IN_TURN -> 400;
-            case NEW_INCARNATION_AFTER_LOSS, STOP_WHEN_PUT_BACK -> 200;
-            case COUNTER_LEASE, HAND_OVER_REFUSED, SUBTRACT_WHAT_WAS_SUPERSEDED -> 400;
+            case SURVEY_BETWEEN_BATCHES, ADOPT_WHEN_COMPLETE, SKIP_UNREADABLE_EVENTS -> 2000;
+            case RELEASE_AFTER_HANDOFF, PUSH_BEFORE_CLOSING_GAPS -> 1000;
+            case PURGE_NEEDS_ALL, REFUSE_SEEN_BEFORE, DROP_PURGED_AFTER_LOSS -> 400;
+            case LIST_FROM_ENOUGH, READ_DISPUTED_KEYS -> 400;
+            case READ_REPAIR, MONOTONIC_SESSION_READS, SUPERSEDE_SESSION_READS -> 100;
+            case DELTA_NEEDS_BASE -> 200;
+            case NOTIFY_UNTIL_FETCHED -> 1000;
+            case VOID_NEEDS_ENDED_WRITER -> 10;
+            case COMBINE_HYPERLOGLOG_AFTER_QUORUM, ORDER_AT_FIRST_REPLICA -> 400;
+            case NEW_INCARNATION_AFTER_LOSS, STOP_ON_OLD_COPY -> 200;
+            case COUNTER_LEASE, FORWARD_REFUSED_WRITE, SUBTRACT_SUPERSEDED_INCREMENTS -> 400;
             // Other tests switch these safeguards off.
             case CONFIRM_START,
                     VOTE_IS_SYNCED,
                     APPEND_IS_SYNCED,
                     COMMIT_OWN_TERM,
-                    CUT_WHERE_TERMS_DIFFER,
+                    TRUNCATE_ONLY_ON_CONFLICT,
                     FOLLOW_AFTER_RESTART,
                     CONFIRM_READS,
-                    ANSWER_WHAT_IS_COMMITTED,
+                    ANSWER_AFTER_COMMIT,
                     REMEMBER_RESULTS,
                     KEEP_ORDER_OF_CONNECTION,
                     RUN_ONCE_PER_TERM,
@@ -381,43 +381,43 @@ class ActiveReplicationSimulationTest {
                     END_WAIT_BETWEEN_ATTEMPTS,
                     ANNOUNCE_ONCE,
                     KEEP_PROMISE,
-                    PROPOSE_WHAT_MAY_BE_CHOSEN,
+                    PROPOSE_LATEST_ACCEPTED,
                     FILL_AFTER_MAJORITY,
                     FORMATION_NEEDS_ALL,
                     BLANK_DOES_NOT_VOTE_IN_FORMED,
-                    FOUNDER_HEEDS_MEMBERS,
-                    FORGET_OWN_PAST,
+                    FOUNDER_WAITS_FOR_MEMBERS,
+                    FORGET_OWN_EARLIER_EVENTS,
                     BOOTSTRAP_FROM_ENOUGH,
                     READ_AGAIN,
-                    LEARN_OF_ELEMENTS,
-                    TAKE_BACK_WRONG_TYPE,
-                    COUNT_WHO_REMEMBERS,
+                    REDO_STALE_ELEMENT_CHANGE,
+                    UNDO_WRONG_TYPE,
+                    RETRY_CHECK_NEEDS_HISTORY,
                     REMEMBER_OPERATIONS,
-                    HEED_LOOKING_UP,
-                    FORGET_WITH_WHAT_IS_LOST,
+                    REFUSE_FORWARD_AFTER_LOOKUP,
+                    FORGET_OPERATIONS_AFTER_LOST_EVENT,
                     RESTORE_FROM_ENOUGH,
-                    RESTORE_WHAT_LIVED,
-                    STAND_IN_AGAIN,
-                    SECOND_OPINION,
+                    RESTORE_ALL_EVENTS,
+                    FALLBACK_ACCEPTS_AGAIN,
+                    CONFIRM_REJECTION,
                     ADOPT_WHEN_STORED,
-                    VOTES_OF_ONE_TIME,
-                    VOUCH_WITHOUT_GAPS,
-                    VOUCH_IS_SYNCED,
-                    DELETE_WHAT_HAS_ENDED,
+                    VOTES_OF_SAME_INCARNATIONS,
+                    PURGE_VOTE_WITHOUT_GAPS,
+                    PURGE_VOTE_IS_SYNCED,
+                    DELETE_BEFORE_PURGE,
                     ADD_ONCE,
-                    ADD_TO_WHAT_LIVES,
+                    REDO_INCREMENT_OF_ENDED_KEY,
                     NEWEST_REPORT_WINS,
-                    OUTDO_OWN_PAST,
+                    SUPERSEDE_OWN_OLD_REPORTS,
                     MERGE_USERS,
                     SYNC_EVERY_SEGMENT,
                     STOP_AFTER_FAILURE,
                     WRITE_AGAIN_AT_START,
                     SKIP_LOST_RECORDS,
                     REFUSE_DAMAGED_END,
-                    HEED_LATER_RECORDS,
+                    CHECK_LATER_RECORDS,
                     LIST_SEGMENTS_FIRST,
                     VOID_NEEDS_ALL,
-                    VOID_WHAT_IS_NOWHERE,
+                    VOID_NEEDS_NO_COPIES,
                     RECOVER_FROM_ALL,
                     REFUSE_DECLARED_LOST,
                     ASK_BOTH_LISTS,
@@ -458,7 +458,7 @@ class ActiveReplicationSimulationTest {
                     PRESUME_ABORT_IN_OWN_LINEAGE,
                     TAKE_PAGE_NUMBERS_AT_PREPARE,
                     READ_FROM_MAJORITY,
-                    DECIDE_WHAT_WAS_FOUND,
+                    REACCEPT_FOUND_VALUE,
                     PROMISE_OUTLIVES_PROCESS,
                     PURGE_RAISES_FLOOR,
                     REMEMBER_PURGED,
@@ -469,8 +469,8 @@ class ActiveReplicationSimulationTest {
                     RESET_WHILE_SILENT,
                     INVALIDATE_AFTER_REPLY,
                     REPEAT_INVALIDATION,
-                    WEED_WITH_ENOUGH,
-                    AGREE_WHEN_WEEDED,
+                    DROP_PURGED_WITH_QUORUM,
+                    AGREE_AFTER_DROPPING_PURGED,
                     REFUSE_RESERVED_KEYS,
                     SEARCH_AFTER_WRITES,
                     WAIT_FOR_LEAVING_REPLICA,

@@ -41,12 +41,12 @@ class MovesSimulationTest {
     }
 
     @Test
-    void keepsItsPromisesWithoutALeaderWhileReplicasMove() {
+    void leaderlessKeepsGuaranteesWhileReplicasMove() {
         LeaderlessSeeds.WITH_MOVES.check();
     }
 
     @Test
-    void keepsItsPromisesWithALeaderWhileReplicasMove() {
+    void raftKeepsGuaranteesWhileReplicasMove() {
         RaftSeeds.WITH_MOVES.check();
     }
 
@@ -70,7 +70,7 @@ class MovesSimulationTest {
     /// - 37,319: an increment counted a later increment, because its key had expired.
     @ParameterizedTest
     @ValueSource(longs = {150, 194, 567, 1_805, 4_636, 14_568, 21_136, 31_399, 32_941, 37_319})
-    void keepsItsPromisesInSeedsThatOnceBrokeThem(long seed) {
+    void leaderlessKeepsGuaranteesInSeedsThatOnceFailed(long seed) {
         assertEquals(List.of(), Kind.LEADERLESS.run(seed, Safeguards.ALL).violations());
     }
 
@@ -84,7 +84,7 @@ class MovesSimulationTest {
     /// - 30,747: a node left with an epoch that no other node had learned.
     @ParameterizedTest
     @ValueSource(longs = {6_740, 8_049, 10_338, 22_042, 30_747})
-    void keepsItsPromisesWithALeaderInSeedsThatOnceBrokeThem(long seed) {
+    void raftKeepsGuaranteesInSeedsThatOnceFailed(long seed) {
         assertEquals(List.of(), Kind.RAFT.run(seed, Safeguards.ALL).violations());
     }
 
@@ -96,7 +96,7 @@ class MovesSimulationTest {
         "LEADERLESS, FETCH_FROM_REPLICAS, 50, a clock is adopted from a node without rows",
         "RAFT, COMMIT_WHILE_MOVING, 49, scylladb 5251: the state of consensus is left behind"
     })
-    void noticesWhenSafeguardIsOff(Kind kind, Safeguard off, long seed, String mistake) {
+    void detectsDisabledSafeguard(Kind kind, Safeguard off, long seed, String mistake) {
         assertEquals(List.of(), kind.run(seed, Safeguards.ALL).violations());
         assertNotEquals(List.of(), kind.run(seed, Safeguards.without(off)).violations(), mistake);
     }

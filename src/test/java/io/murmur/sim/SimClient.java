@@ -273,7 +273,7 @@ final class SimClient {
         SimEpochs epochs = cluster.epochs();
         if (outcome instanceof Outcome.Written written
                 && (epochs == null || !epochs.hasChangedSince(operation.startNanos() - Conditions.SETTLE_NANOS))
-                && put.isAnsweredInTurn()
+                && put.replyDependsOnOrder()
                 && cluster.options().isTimely()
                 && cluster.conditions()
                         .areGood(operation.startNanos(), cluster.world().nanos())) {
@@ -295,7 +295,7 @@ final class SimClient {
                     && triesLeft > 1
                     && random.nextBoolean()) {
                 operation.repeat();
-                write(operation, put.delayed(), triesLeft - 1);
+                write(operation, put.afterForwarding(), triesLeft - 1);
                 return;
             }
             operation.end(outcome, cluster.world().nanos());

@@ -117,11 +117,11 @@ final class SimExchange implements Holdings {
         this.exchanges = cluster.options().exchanges();
         this.pulls = new PullMachine(self, PullSettings.of(400, settings), dialogues);
         PurgeSettings purging = new PurgeSettings(300, 16, 64, 200, 3, 2_000, 10_000, cluster.safeguards());
-        this.purges = new PurgeMachine(shell.known(), shell::namespaces, purging, dialogues.keep());
+        this.purges = new PurgeMachine(shell.known(), shell::namespaces, purging, dialogues.openPermanent());
         this.restores = new RestoreMachine(
-                new RestoreSettings(shell::namespaces, 200, 300, 4_000, 4, 8, cluster.safeguards()), dialogues.keep());
+                new RestoreSettings(shell::namespaces, 200, 300, 4_000, 4, 8, cluster.safeguards()), dialogues.openPermanent());
         this.handoffs = new HandoffMachine(
-                actor, new HandoffSettings(shell::namespaces, 200, 300, 4, cluster.safeguards()), dialogues.keep());
+                actor, new HandoffSettings(shell::namespaces, 200, 300, 4, cluster.safeguards()), dialogues.openPermanent());
         this.fills = cluster.epochs() == null ? null : new FillMachine(settings, shell::namespaces, dialogues);
         this.responder = new Responder(cluster.safeguards());
         this.surveyor = new LaneSurveyor(
@@ -159,8 +159,8 @@ final class SimExchange implements Holdings {
 
     void noticed(ReplicaNotice notice) {
         switch (notice) {
-            case ReplicaNotice.KeyDied died -> purge(new PurgeInput.Died(died));
-            case ReplicaNotice.KeyEnds ends -> purge(new PurgeInput.Ends(ends));
+            case ReplicaNotice.KeyDeleted died -> purge(new PurgeInput.Died(died));
+            case ReplicaNotice.KeyWillExpire ends -> purge(new PurgeInput.Ends(ends));
             case ReplicaNotice.EventsMissed missed -> purge(new PurgeInput.Missed(missed));
             case ReplicaNotice.KeyExpired _ -> {}
             case ReplicaNotice.Unpushed(var partitions) -> pull(new PullInput.Written(partitions));
@@ -234,12 +234,12 @@ final class SimExchange implements Holdings {
     void handle(NodeId from, SyncMessage message) {
         switch (message) {
             case SyncMessage.Announced announced -> step(new ExchangeInput.Announced(from, announced));
-            case SyncMessage.Unpushed telling -> pull(new PullInput.Told(from, telling));
+            case SyncMessage.Unpushed telling -> pull(new PullInput.Notified(from, telling));
             case SyncMessage.Pulled pulled -> pull(new PullInput.Confirmed(from, pulled));
             case SyncReply reply -> {
                 pull(new PullInput.Answered(from, reply));
                 step(new ExchangeInput.Answered(from, reply));
-                handOff(new HandoffInput.Told(from, reply));
+                handOff(new HandoffInput.Answered(from, reply));
                 fill(new FillMachine.Input.Answered(from, reply));
                 if (from.equals(self)) {
                     purge(new PurgeInput.Listed(reply));

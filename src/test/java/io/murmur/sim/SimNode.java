@@ -255,7 +255,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     }
 
     private void heartbeatReceived(Peer sender, SimPeers.Heartbeat heartbeat) {
-        boolean checks = cluster.safeguards().has(Safeguard.STOP_WHEN_PUT_BACK);
+        boolean checks = cluster.safeguards().has(Safeguard.STOP_ON_OLD_COPY);
         if (checks && others.isOldCopy(sender, heartbeat)) {
             return;
         }
@@ -318,15 +318,15 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private void handle(NodeId from, Message message, Deadline deadline) {
         switch (message) {
             case ReplicaRequest.Change change -> laneOf(change).enqueue(from, change, deadline);
-            case ReplicaRequest.Look _ when deadline.hasPassed(now()) -> {}
-            case ReplicaRequest.Look look -> send(from, look(look), Outputs.NO_DEADLINE);
+            case ReplicaRequest.Query _ when deadline.hasPassed(now()) -> {}
+            case ReplicaRequest.Query look -> send(from, look(look), Outputs.NO_DEADLINE);
             case ReplicaReply reply when exchange != null && exchange.isOwn(reply) -> exchange.replied(from, reply);
             case SyncMessage said when exchange != null -> exchange.handle(from, said);
             case SyncMessage _ -> {}
             case ReplicaReply reply ->
                 step(new CoordinatorInput.Replied(from, reply, LatencyChecks.claimedBy(reply.correlation(), now())));
             case PeerMessage spoken ->
-                step(new CoordinatorInput.PeerSpoke(from, spoken, LatencyChecks.claimedBy(from.bits(), now())));
+                step(new CoordinatorInput.PeerMessageReceived(from, spoken, LatencyChecks.claimedBy(from.bits(), now())));
             default -> throw new IllegalStateException("nobody handles " + message);
         }
     }
@@ -335,11 +335,11 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return lanes.get(request.routing().partition() % lanes.size());
     }
 
-    private ReplicaReply look(ReplicaRequest.Look look) {
+    private ReplicaReply look(ReplicaRequest.Query look) {
         long correlation = look.routing().correlation();
         ReplicaReply corrupt = new ReplicaReply.Refused(correlation, Refusal.ROTTEN);
         ReplicaReply objection =
-                steward == null ? null : Objects.requireNonNull(decider).objectionTo(look, known());
+                steward == null ? null : Objects.requireNonNull(decider).refusalOfRead(look, known());
         if (objection != null) {
             return objection;
         } else if (!answers() || currentRefusal == Refusal.ROTTEN) {
@@ -364,7 +364,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         RecordedOutputs<Outcome> out = new RecordedOutputs<>();
         if (coordinator != null) {
             coordinator.on(input, known(), now(), out);
-            coordinator.left(now().nanos());
+            coordinator.messagesSent(now().nanos());
         }
         for (Output<Outcome> output : out.drain()) {
             switch (output) {

@@ -27,17 +27,17 @@ import io.murmur.sim.check.QuorumsAreServed;
 import io.murmur.sim.check.QuorumsAreServedAfterFaults;
 import io.murmur.sim.check.ReadsNeverGoBack;
 import io.murmur.sim.check.RefusedMeansNotExecuted;
-import io.murmur.sim.check.SessionsGoForward;
+import io.murmur.sim.check.SessionsAreMonotonic;
 import io.murmur.sim.check.SupersededStaysSuperseded;
 import io.murmur.sim.check.listing.CountsAreExact;
 import io.murmur.sim.check.listing.PagesAreInOrder;
 import io.murmur.sim.check.listing.PagesShowWhatReadsWould;
-import io.murmur.sim.check.listing.ScansShowLivingKeys;
+import io.murmur.sim.check.listing.ScansShowLiveKeys;
 import io.murmur.sim.check.part.AdditionsAreCounted;
-import io.murmur.sim.check.part.AnswersAreInTurn;
-import io.murmur.sim.check.part.ElementsFollowTheirWriters;
+import io.murmur.sim.check.part.RepliesMatchSerialOrder;
+import io.murmur.sim.check.part.ElementsMatchWrites;
 import io.murmur.sim.check.part.IncrementsAddUp;
-import io.murmur.sim.check.replica.ClocksTellTheTruth;
+import io.murmur.sim.check.replica.ClocksMatchRows;
 import io.murmur.sim.check.replica.CountersAreAccountedFor;
 import io.murmur.sim.check.replica.CountsFitRows;
 import io.murmur.sim.check.replica.DeletesAreForgotten;
@@ -337,7 +337,7 @@ public final class Simulation {
             ByteBuffer bytes = object.isKnown() ? ByteBuffer.wrap(object.encoded()) : null;
             cluster.history()
                     .note(new Fact.Held(
-                            node.id(), key, bytes, object.context(), PurgeRule.isDead(object, world.wallMillis())));
+                            node.id(), key, bytes, object.context(), PurgeRule.isDeletedOrExpired(object, world.wallMillis())));
         }
     }
 
@@ -521,7 +521,7 @@ public final class Simulation {
                 new CountersAreAccountedFor(),
                 new CountsFitRows(),
                 new PagesAreInOrder(),
-                new ScansShowLivingKeys(),
+                new ScansShowLiveKeys(),
                 new CountsAreExact()));
         if (options.exchanges()) {
             checkers.add(new ReplicasConverge());
@@ -544,7 +544,7 @@ public final class Simulation {
             return checkers;
         }
         checkers.addAll(List.of(
-                new ClocksTellTheTruth(),
+                new ClocksMatchRows(),
                 new AcknowledgedWritesSurvive(options.readsMeetWrites()),
                 new RefusedMeansNotExecuted(options.readsMeetWrites()),
                 new QuorumsAreServed()));
@@ -552,7 +552,7 @@ public final class Simulation {
         if (options.sloppy()) {
             return checkers;
         }
-        checkers.add(new AnswersAreInTurn(options.passive() ? Conditions.SETTLE_NANOS : 0));
+        checkers.add(new RepliesMatchSerialOrder(options.passive() ? Conditions.SETTLE_NANOS : 0));
         checkers.add(new OperationsTakeEffectOnce());
         if (options.readsMeetWrites()) {
             checkers.add(new PagesShowWhatReadsWould());
@@ -560,13 +560,13 @@ public final class Simulation {
         // A value that only one replica had shown may be lost with its data directory.
         if (!options.losesDataDirectory()
                 && cluster.history().all(Fact.DeclaredLost.class).isEmpty()) {
-            checkers.add(new SessionsGoForward());
+            checkers.add(new SessionsAreMonotonic());
         }
         if (!options.passive()) {
             checkers.addAll(List.of(
                     new PlainWritesSupersede(),
                     new IncrementsAddUp(),
-                    new ElementsFollowTheirWriters(!options.clocksWrong()),
+                    new ElementsMatchWrites(!options.clocksWrong()),
                     new AdditionsAreCounted(options.conflict(), !options.clocksWrong())));
         }
         SimEpochs epochs = cluster.epochs();
@@ -604,7 +604,7 @@ public final class Simulation {
                             node::partitionOf)
                     .rows()
                     .stream()
-                    .filter(row -> row.shown() == ListedRow.Shown.LIVING)
+                    .filter(row -> row.visibility() == ListedRow.Visibility.LIVING)
                     .count();
             cluster.history()
                     .note(new Fact.OwnCount(

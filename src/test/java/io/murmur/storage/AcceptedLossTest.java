@@ -66,8 +66,8 @@ class AcceptedLossTest {
             Opening.Refused refused = dataDirectories.refused(folder);
             assertEquals(Opening.Reason.ROLLED_BACK, refused.reason());
             assertTrue(
-                    refused.sentence().startsWith("node bee remembers write 77. Start the node with --accept-loss"),
-                    refused.sentence());
+                    refused.message().startsWith("node bee remembers write 77. Start the node with --accept-loss"),
+                    refused.message());
         }
         try (DataDirectory dataDirectory = accepted()) {
             assertTrue(dataDirectory.isRebuilding());

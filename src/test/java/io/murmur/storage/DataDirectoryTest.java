@@ -125,16 +125,16 @@ class DataDirectoryTest {
     void startAndCopyAndVerifyNameANewerRelease(@TempDir Path copies) throws Exception {
         dataDirectories.opened(folder).close();
         Path copy = copies.resolve("first");
-        assertInstanceOf(Backup.Outcome.Whole.class, Backup.copy(folder, copy));
+        assertInstanceOf(OfflineCopy.Outcome.Intact.class, OfflineCopy.copy(folder, copy));
         DataDirectories.setLevel(folder, Feature.ownLevel() + 1);
         DataDirectories.setLevel(copy, Feature.ownLevel() + 1);
         byte[] before = Files.readAllBytes(folder.resolve("identity"));
 
         Opening.Refused refused = dataDirectories.refused(folder);
-        assertTrue(refused.sentence().contains("newer release " + ThisRelease.NAME), refused.sentence());
+        assertTrue(refused.message().contains("newer release " + ThisRelease.NAME), refused.message());
         assertEquals(refused, dataDirectories.open(folder, true));
-        assertEquals(new Backup.Outcome.Refused(refused.sentence()), Backup.copy(folder, copies.resolve("second")));
-        assertEquals(new Backup.Outcome.Refused(refused.sentence()), Backup.verify(copy));
+        assertEquals(new OfflineCopy.Outcome.Refused(refused.message()), OfflineCopy.copy(folder, copies.resolve("second")));
+        assertEquals(new OfflineCopy.Outcome.Refused(refused.message()), OfflineCopy.verify(copy));
         assertArrayEquals(before, Files.readAllBytes(folder.resolve("identity")));
     }
 
@@ -147,7 +147,7 @@ class DataDirectoryTest {
         file.write(identity);
         Opening.Refused refused = dataDirectories.refused(folder);
         assertEquals(Opening.Reason.UNKNOWN_FORMAT, refused.reason());
-        assertTrue(refused.sentence().contains("format 99"), refused.sentence());
+        assertTrue(refused.message().contains("format 99"), refused.message());
     }
 
     @Test

@@ -35,7 +35,7 @@ class LayoutFileTest {
 
     /// Follows the advice in the warning for changing the number of lanes.
     @Test
-    void takesAnotherNumberWhenItIsFilledAnew() throws Exception {
+    void acceptsNewLaneCountAfterRebuild() throws Exception {
         ask(4);
         try (DataDirectory dataDirectory = dataDirectories.opened(folder)) {
             DataDirectories.append(dataDirectory, "a", 1).join();
@@ -86,6 +86,6 @@ class LayoutFileTest {
     }
 
     private String refusal(int lanes) throws Exception {
-        return assertInstanceOf(LayoutFile.Verdict.Refused.class, ask(lanes)).sentence();
+        return assertInstanceOf(LayoutFile.Verdict.Refused.class, ask(lanes)).message();
     }
 }

@@ -66,7 +66,7 @@ class PowerCutTest {
             long end = acknowledged.get(acknowledged.size() - 3).logBytes();
             flip(onlyLog(damaged), random.nextLong(end), random);
             Opening.Refused refused = dataDirectories.refused(damaged);
-            assertEquals(Opening.Reason.HOLE_IN_LOG, refused.reason(), "seed " + seed + ": " + refused.sentence());
+            assertEquals(Opening.Reason.HOLE_IN_LOG, refused.reason(), "seed " + seed + ": " + refused.message());
         }
     }
 

@@ -71,7 +71,7 @@ class RefusalAdviceTest {
         data = folder.resolve("data");
         backup = folder.resolve("backup");
         writeMore(1);
-        assertInstanceOf(Backup.Outcome.Whole.class, Backup.copy(data, backup));
+        assertInstanceOf(OfflineCopy.Outcome.Intact.class, OfflineCopy.copy(data, backup));
         writeMore(2);
     }
 
@@ -85,7 +85,7 @@ class RefusalAdviceTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachWayOutWorks(Trouble trouble) throws IOException {
+    void eachRemedyWorks(Trouble trouble) throws IOException {
         cause(trouble);
         String sentence = Objects.requireNonNull(refusal(data, false), "not refused");
         List<Way> ways = Arrays.stream(Way.values())
@@ -115,7 +115,7 @@ class RefusalAdviceTest {
             case IS_A_BACKUP -> replaceBy(backup, data);
             case IS_A_PART_OF_A_BACKUP -> {
                 replaceBy(backup, data);
-                new DurableFile(data.resolve(Backup.MANIFEST)).write(Manifest.begun());
+                new DurableFile(data.resolve(OfflineCopy.MANIFEST)).write(Manifest.incomplete());
             }
             case OTHERS_KNOW_MORE -> {
                 try (DataDirectory dataDirectory = dataDirectories.opened(data)) {

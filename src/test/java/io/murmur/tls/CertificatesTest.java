@@ -46,7 +46,7 @@ final class CertificatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsFilesOfEditors(String encoding) throws IOException {
+    void readsFilesSavedByTextEditors(String encoding) throws IOException {
         for (Path file : new Path[] {certificate, key}) {
             String text =
                     "\uFEFFBag Attributes: none\n" + Files.readString(file).indent(4) + "that was it";
@@ -65,14 +65,14 @@ final class CertificatesTest {
     }
 
     @Test
-    void readsKeyOfRsaFromTheSameFile() throws Exception {
+    void readsKeyAndCertificateFromSameFile() throws Exception {
         // Tools such as openssl req -x509 can write the key and the certificate into one file.
         Files.writeString(certificate, Files.readString(key) + Files.readString(certificate));
         Certificates.read(new TlsFiles(certificate, certificate, null));
     }
 
     @Test
-    void namesFileThatIsMissing() throws IOException {
+    void errorNamesMissingFile() throws IOException {
         Files.delete(key);
         assertRefused(key + " does not exist");
         Files.createDirectory(key);
@@ -137,7 +137,7 @@ final class CertificatesTest {
     }
 
     @Test
-    void usesChangedFiles() throws IOException {
+    void reloadsChangedFiles() throws IOException {
         Certificates certificates = Certificates.read(files);
         SSLContext before = certificates.context();
         certificates.refresh(Instant.now());
@@ -149,7 +149,7 @@ final class CertificatesTest {
     }
 
     @Test
-    void keepsCertificatesWhileNewOnesAreWrong() throws IOException {
+    void keepsOldCertificatesWhileNewFilesAreInvalid() throws IOException {
         Certificates certificates = Certificates.read(files);
         SSLContext before = certificates.context();
         byte[] good = Files.readAllBytes(key);

@@ -102,7 +102,7 @@ final class KeyFormatsTest {
     }
 
     @Test
-    void readsWhatWasUsedBeforeWithASimplePassword() throws Exception {
+    void readsLegacyEncryptionWithSimplePassword() throws Exception {
         certify("genrsa");
         openssl.run("pkcs8 -topk8 -in @key -passout pass:simple -v1 PBE-SHA1-3DES -out @written");
         assertRead(new KeyPassword("simple", null));
@@ -125,7 +125,7 @@ final class KeyFormatsTest {
     }
 
     @Test
-    void saysWhatIsMissingForAnEncryptedKey() throws Exception {
+    void explainsWhyEncryptedKeyCannotBeRead() throws Exception {
         certify("genrsa");
         for (String convert : new String[] {"rsa -traditional -aes256", "pkcs8 -topk8"}) {
             openssl.run(convert + " -in @key -passout file:@password -out @written");

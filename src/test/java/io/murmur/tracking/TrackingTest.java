@@ -125,7 +125,7 @@ final class TrackingTest {
         }
 
         void read(String name, Runnable meanwhile) {
-            List<Watch> watches = reader.beginRead(List.of(Value.of(name)));
+            List<TrackedKey> watches = reader.beginRead(List.of(Value.of(name)));
             meanwhile.run();
             reader.endRead(watches);
         }
@@ -154,7 +154,7 @@ final class TrackingTest {
     }
 
     @Test
-    void neverResetsWhileAllMembersAnswer() {
+    void neverResetsWhileAllMembersRespond() {
         Connection client = new Connection(false);
         client.read("a");
         client.read("b");
@@ -205,7 +205,7 @@ final class TrackingTest {
     }
 
     @Test
-    void invalidatesTheKeyThatWasReadLongestAgoWhenTheTableIsFull() {
+    void invalidatesLeastRecentlyReadKeyWhenTableIsFull() {
         Connection client = new Connection(false);
         for (int i = 0; i < 1_000; i++) {
             client.read("hot");
@@ -219,7 +219,7 @@ final class TrackingTest {
     }
 
     @Test
-    void replacesTheNamesOfASlowClientByOneMessage() {
+    void collapsesInvalidationsForSlowClientIntoOneMessage() {
         Connection client = new Connection(false, "");
         for (int i = 0; i < 10_000; i++) {
             nodes[0].changed(Key.of("key" + i), 0);
@@ -275,7 +275,7 @@ final class TrackingTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RESET_AFTER_GAP", "RESET_WHILE_SILENT", "INVALIDATE_AFTER_REPLY", "REPEAT_INVALIDATION"})
-    void aCacheIsStaleForLongerWithout(Safeguard rule) {
+    void cacheExceedsStalenessBoundWithoutSafeguard(Safeguard rule) {
         safeguards = Safeguards.without(rule);
         IntStream.range(0, NODES).forEach(this::restart);
         assertTrue(longestStaleMillis(rule == Safeguard.REPEAT_INVALIDATION) > BOUND_MILLIS);

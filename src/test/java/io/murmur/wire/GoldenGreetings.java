@@ -13,13 +13,13 @@ import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
-import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
+import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.LevelSupported;
-import io.murmur.cluster.features.LevelTold;
+import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
@@ -63,9 +63,9 @@ final class GoldenGreetings {
         named.put("hello-joined", heartbeat(new Contact(false, true, 0xB3, new PeerProgress(0xB2, 0xB1, 300))));
         named.put("link-offered", new LinkOffered(7356));
         named.put("link-at", new LinkAt("10.0.0.7", 7356));
-        named.put("plain-port", new PlainPortTold(7378, true, false));
+        named.put("plain-port", new PlainPortAnnouncement(7378, true, false));
         named.put("level-supported", new LevelSupported(10));
-        named.put("level-told", new LevelTold(2, 1, false));
+        named.put("level-told", new LevelAnnouncement(2, 1, false));
         named.put("epoch", new EpochFrame(Value.of("for the stewards")));
         named.put("recovery-none", Recovery.none(CLUSTER));
         named.put(
@@ -76,7 +76,7 @@ final class GoldenGreetings {
     }
 
     private static Message question(boolean news) {
-        return new BootstrapMessage.Question("bee", ANT, 0x51, news, "ant.example:7355");
+        return new BootstrapMessage.Request("bee", ANT, 0x51, news, "ant.example:7355");
     }
 
     private static Message answer(BootstrapPhase phase) {

@@ -14,7 +14,7 @@ import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ListedRow;
-import io.murmur.leaderless.replica.message.ListedRow.Shown;
+import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
@@ -187,9 +187,9 @@ final class GoldenSamples {
                 new ReplicaReply.RowsListed(
                         CORRELATION,
                         List.of(
-                                new ListedRow(KEY, -2, Shown.LIVING),
-                                new ListedRow(Key.of(""), 3, Shown.ENDED),
-                                new ListedRow(Key.of("gone"), 4, Shown.NOTHING)),
+                                new ListedRow(KEY, -2, Visibility.LIVING),
+                                new ListedRow(Key.of(""), 3, Visibility.ENDED),
+                                new ListedRow(Key.of("gone"), 4, Visibility.NOTHING)),
                         77,
                         false));
         named.put("counted", new ReplicaReply.Counted(CORRELATION, KeyCounts.of(1_000_000)));

@@ -169,7 +169,7 @@ class LargeMessagesTest {
     }
 
     @Test
-    void transfersTheSameMessageAgainAfterItsEnd() {
+    void transfersSameMessageAgainAfterTransferEnds() {
         for (int i = 1; i <= 2; i++) {
             atA.offer(B, forward(300_000, Timing.NONE), now(), out);
             exchangeAll();

@@ -35,7 +35,7 @@ final class RandomGreetings {
 
     Message next() {
         return switch (random.nextInt(6)) {
-            case 0 -> new BootstrapMessage.Question(name(), self(), number(), random.nextBoolean(), name() + ":7355");
+            case 0 -> new BootstrapMessage.Request(name(), self(), number(), random.nextBoolean(), name() + ":7355");
             case 1 -> new BootstrapMessage.Answer(name(), self(), terms(), phase(), number());
             case 2 -> new LinkOffered(1 + random.nextInt(65_535));
             case 3 -> new LinkAt(name(), 1 + random.nextInt(65_535));

@@ -335,7 +335,7 @@ final class RandomMessages {
 
     private List<ListedRow> rows() {
         return keys().stream()
-                .map(key -> new ListedRow(key, number(), one(ListedRow.Shown.values())))
+                .map(key -> new ListedRow(key, number(), one(ListedRow.Visibility.values())))
                 .toList();
     }
 

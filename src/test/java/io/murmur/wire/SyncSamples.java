@@ -113,7 +113,7 @@ final class SyncSamples {
                 "sync-key-explained",
                 new SyncReply.KeyExplained(
                         new SyncReply.KeyShown(CORRELATION, object, new ReplicaClock(255, 300, 5, 200, other)),
-                        new Provenance(Provenance.Way.FETCHED, 1_700_000_000_000L)));
+                        new Provenance(Provenance.Source.FETCHED, 1_700_000_000_000L)));
     }
 
     private static SyncRequest describe(Scope scope, int symbols) {
@@ -173,7 +173,7 @@ final class SyncSamples {
     }
 
     private @Nullable Provenance arrival() {
-        List<Provenance.Way> ways = List.of(Provenance.Way.values());
+        List<Provenance.Source> ways = List.of(Provenance.Source.values());
         return random.nextBoolean()
                 ? new Provenance(ways.get(random.nextInt(ways.size())), random.nextLong() >>> 1)
                 : null;

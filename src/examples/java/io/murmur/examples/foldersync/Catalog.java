@@ -45,8 +45,8 @@ record Catalog(Map<String, Long> seen, List<Version> versions) {
             int start = name.lastIndexOf('/') + 1;
             int dot = name.lastIndexOf('.');
             int end = dot > start && name.length() - dot <= EXTENSION_MAX ? dot : name.length();
-            int cut = name.offsetByCodePoints(start, Math.min(name.codePointCount(start, end), STEM_MAX));
-            String other = name.substring(0, cut) + ".conflict-" + id() + name.substring(end);
+            int stemEnd = name.offsetByCodePoints(start, Math.min(name.codePointCount(start, end), STEM_MAX));
+            String other = name.substring(0, stemEnd) + ".conflict-" + id() + name.substring(end);
             return new Version(writer, number, other, content, renames + 1);
         }
     }

@@ -37,7 +37,7 @@ final class Folder implements Closeable {
     record Snapshot(Map<String, Object> stamp, String content, List<Chunk> chunks) {}
 
     private final Path root;
-    private final Path own;
+    private final Path stateDirectory;
     private final FileChannel lock;
     private final Object identity;
     private final Map<String, Snapshot> unchanged = new HashMap<>();
@@ -49,17 +49,17 @@ final class Folder implements Closeable {
             throw new IOException("this program needs a Unix file system");
         }
         root = folder.toRealPath();
-        own = root.resolve(STATE_DIRECTORY);
-        if (!Files.isDirectory(own, NOFOLLOW_LINKS)) {
-            Files.createDirectory(own);
+        stateDirectory = root.resolve(STATE_DIRECTORY);
+        if (!Files.isDirectory(stateDirectory, NOFOLLOW_LINKS)) {
+            Files.createDirectory(stateDirectory);
         }
         lock = FileChannel.open(
-                own.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE, NOFOLLOW_LINKS);
+                stateDirectory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE, NOFOLLOW_LINKS);
         if (lock.tryLock() == null) {
             lock.close();
             throw new IOException("another process is synchronising " + folder);
         }
-        identity = attributes(own.resolve("lock")).fileKey();
+        identity = attributes(stateDirectory.resolve("lock")).fileKey();
     }
 
     /// Returns whether a name is a relative path inside the folder, and outside the state directory.
@@ -73,7 +73,7 @@ final class Folder implements Closeable {
     /// Throws if the folder was moved, replaced or unmounted. Without this check, its files would appear to be
     /// deleted.
     void requirePresent() throws IOException {
-        Path marker = own.resolve("lock");
+        Path marker = stateDirectory.resolve("lock");
         if (!Files.exists(marker) || !identity.equals(attributes(marker).fileKey())) {
             throw new IOException(root + " is missing or was replaced");
         }
@@ -94,7 +94,7 @@ final class Folder implements Closeable {
             }
 
             private FileVisitResult add(Path file) {
-                if (!file.startsWith(own)) {
+                if (!file.startsWith(stateDirectory)) {
                     names.add(root.relativize(file).toString());
                 }
                 return FileVisitResult.CONTINUE;
@@ -197,11 +197,11 @@ final class Folder implements Closeable {
     /// Returns an unused temporary path on the folder's file system, where a file can be written before it is moved
     /// into place.
     Path stagingPath() {
-        return own.resolve(UUID.randomUUID() + ".tmp");
+        return stateDirectory.resolve(UUID.randomUUID() + ".tmp");
     }
 
     void removeStaged() throws IOException {
-        for (Path file : children(own)) {
+        for (Path file : children(stateDirectory)) {
             if (file.toString().endsWith(".tmp")) {
                 Files.delete(file);
             }
@@ -209,7 +209,7 @@ final class Folder implements Closeable {
     }
 
     byte @Nullable [] loadState() throws IOException {
-        Path file = own.resolve("state.json");
+        Path file = stateDirectory.resolve("state.json");
         return Files.notExists(file) ? null : Files.readAllBytes(file);
     }
 
@@ -217,8 +217,8 @@ final class Folder implements Closeable {
         requirePresent();
         Path staged = Files.write(stagingPath(), bytes);
         force(staged);
-        Files.move(staged, own.resolve("state.json"), StandardCopyOption.ATOMIC_MOVE);
-        force(own);
+        Files.move(staged, stateDirectory.resolve("state.json"), StandardCopyOption.ATOMIC_MOVE);
+        force(stateDirectory);
     }
 
     private static BasicFileAttributes attributes(Path path) throws IOException {

@@ -71,7 +71,7 @@ public final class UserExchange implements Machine<UserInput, Void> {
             }
             case UserInput.Received(var from, UserMessage.Compare compare, var users) ->
                 out.send(from, answer(compare, users));
-            case UserInput.Received(var from, UserMessage.Tell told, var users) -> learn(from, told, users, out);
+            case UserInput.Received(var from, UserMessage.Tell received, var users) -> learn(from, received, users, out);
         }
     }
 
@@ -86,13 +86,13 @@ public final class UserExchange implements Machine<UserInput, Void> {
         return new UserMessage.Tell(compare.correlation(), differs, differs ? users : UserTable.EMPTY);
     }
 
-    private void learn(NodeId from, UserMessage.Tell told, UserTable users, Outputs<Void> out) {
-        UserTable merged = merge(users, told.users());
+    private void learn(NodeId from, UserMessage.Tell received, UserTable users, Outputs<Void> out) {
+        UserTable merged = merge(users, received.users());
         if (!merged.equals(users)) {
             out.publish(new UserNotice.Learnt(merged));
         }
-        if (told.isAll() && !merged.equals(told.users())) {
-            out.send(from, new UserMessage.Tell(told.correlation(), false, merged.beyond(told.users())));
+        if (received.isAll() && !merged.equals(received.users())) {
+            out.send(from, new UserMessage.Tell(received.correlation(), false, merged.missingFrom(received.users())));
         }
         if (awaited.remove(from)) {
             noteCompared(out);
@@ -106,7 +106,7 @@ public final class UserExchange implements Machine<UserInput, Void> {
     }
 
     /// Merges two tables. If a test disables the safeguard, the received table replaces the local one.
-    private UserTable merge(UserTable users, UserTable told) {
-        return safeguards.has(Safeguard.MERGE_USERS) ? users.merge(told) : told;
+    private UserTable merge(UserTable users, UserTable received) {
+        return safeguards.has(Safeguard.MERGE_USERS) ? users.merge(received) : received;
     }
 }

@@ -27,7 +27,7 @@ record CommandRule(boolean allows, String name) {
 
     /// Returns an error message if the rule names an unknown command or category, and null otherwise.
     @Nullable
-    String fault(CommandTable table) {
+    String validationError(CommandTable table) {
         if (name.equals(ALL) || (isCategory() && CommandFacts.CATEGORIES.contains(name.substring(1)))) {
             return null;
         }
@@ -40,7 +40,7 @@ record CommandRule(boolean allows, String name) {
                 : null;
     }
 
-    boolean isAbout(CommandFacts command) {
+    boolean appliesTo(CommandFacts command) {
         if (isCategory()) {
             return name.equals(ALL) || command.categories().contains(name.substring(1));
         }

@@ -90,7 +90,7 @@ public record User(
     /// @throws io.murmur.resp.CommandError if the request has fewer keys than it declares
     public @Nullable Refusal refusal(CommandFacts command, Request request) {
         if (!command.isForEveryone() && !mayUse(command)) {
-            String shown = command.shownName();
+            String shown = command.displayName();
             return new Refusal(
                     Refusal.Reason.COMMAND,
                     shown,
@@ -165,7 +165,7 @@ public record User(
 
     private boolean mayUse(CommandFacts command) {
         for (CommandRule rule : commands.reversed()) {
-            if (rule.isAbout(command)) {
+            if (rule.appliesTo(command)) {
                 return rule.allows();
             }
         }

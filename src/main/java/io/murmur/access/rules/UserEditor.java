@@ -49,7 +49,7 @@ public final class UserEditor {
     /// @throws MalformedBytes if the rule is invalid
     public void apply(String word) {
         if (word.chars().anyMatch(letter -> letter <= ' ' || letter == 0x7F)) {
-            throw fault(word, "it contains a space or a control character");
+            throw invalidRule(word, "it contains a space or a control character");
         }
         String rest = word.isEmpty() ? "" : word.substring(1);
         switch (word.isEmpty() ? ' ' : word.charAt(0)) {
@@ -60,7 +60,7 @@ public final class UserEditor {
             case '-' -> addCommand(word, false, rest);
             case '#' -> addPassword(rest);
             case '!' -> removePassword(word, rest);
-            case '(' -> throw fault(word, "Murmur does not support selectors; create a second user instead");
+            case '(' -> throw invalidRule(word, "Murmur does not support selectors; create a second user instead");
             default -> applyName(word);
         }
     }
@@ -81,7 +81,7 @@ public final class UserEditor {
             case "sanitize-payload", "skip-sanitize-payload", "clearselectors" -> {
                 // Redis prints and accepts these rules. They have no effect in Murmur.
             }
-            default -> throw fault(word, "allowed are " + ALLOWED);
+            default -> throw invalidRule(word, "allowed are " + ALLOWED);
         }
     }
 
@@ -107,7 +107,7 @@ public final class UserEditor {
 
     private void removePassword(String word, String hash) {
         if (!passwords.remove(hash)) {
-            throw fault(word, "the user has no such password");
+            throw invalidRule(word, "the user has no such password");
         }
     }
 
@@ -118,7 +118,7 @@ public final class UserEditor {
             case "R" -> addKeys(word, word.substring(tilde + 1), true, false);
             case "W" -> addKeys(word, word.substring(tilde + 1), false, true);
             case "RW", "WR" -> addKeys(word, word.substring(tilde + 1), true, true);
-            default -> throw fault(word, "the ~ must follow %R, %W or %RW");
+            default -> throw invalidRule(word, "the ~ must follow %R, %W or %RW");
         }
     }
 
@@ -126,7 +126,7 @@ public final class UserEditor {
         KeyRule added = KeyRule.of(pattern, mayRead, mayWrite);
         for (KeyRule earlier : keys) {
             if (earlier.isAll() && !added.isAll()) {
-                throw fault(word, "the user may use all keys already; write resetkeys before it");
+                throw invalidRule(word, "the user may use all keys already; write resetkeys before it");
             }
             if (earlier.pattern().equals(pattern)) {
                 added = KeyRule.of(pattern, mayRead || earlier.mayRead(), mayWrite || earlier.mayWrite());
@@ -141,7 +141,7 @@ public final class UserEditor {
         if (pattern.equals(User.ANY)) {
             channels.clear();
         } else if (channels.contains(User.ANY)) {
-            throw fault(word, "the user may use all channels already; write resetchannels before it");
+            throw invalidRule(word, "the user may use all channels already; write resetchannels before it");
         }
         if (!channels.contains(pattern)) {
             channels.add(pattern);
@@ -152,15 +152,15 @@ public final class UserEditor {
     /// often the user is changed.
     private void addCommand(String word, boolean allows, String command) {
         CommandRule rule = CommandRule.of(allows, command);
-        String reason = command.isEmpty() ? "it names no command" : table == null ? null : rule.fault(table);
+        String reason = command.isEmpty() ? "it names no command" : table == null ? null : rule.validationError(table);
         if (reason != null) {
-            throw fault(word, reason);
+            throw invalidRule(word, reason);
         }
         commands.removeIf(rule::replaces);
         commands.add(rule);
     }
 
-    private MalformedBytes fault(String word, String reason) {
+    private MalformedBytes invalidRule(String word, String reason) {
         return new MalformedBytes("Error in ACL SETUSER modifier '" + word + "' of user " + name + ": " + reason);
     }
 }

@@ -45,7 +45,7 @@ public final class UserTable {
     }
 
     /// Returns the records that `other` lacks or has in a different version.
-    public UserTable beyond(UserTable other) {
+    public UserTable missingFrom(UserTable other) {
         SortedMap<String, UserRecord> missing = new TreeMap<>(records);
         missing.entrySet().removeAll(other.records.entrySet());
         return new UserTable(missing);

@@ -54,33 +54,33 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
 
     /// The dependencies of the actor.
     ///
-    /// @param every the interval between two rounds
+    /// @param interval the interval between two rounds
     /// @param users returns the current users of this node
     /// @param learn applies newer user changes from another node. It may block until they are on disk
-    public record Supplies(
+    public record Dependencies(
             UserExchange machine,
-            Duration every,
+            Duration interval,
             Supplier<UserTable> users,
             Consumer<UserTable> learn,
             Outbox outbox,
             NodeClock clock) {}
 
-    private final Supplies supplies;
+    private final Dependencies dependencies;
     private final Inbox<Command> inbox;
-    private final Outputs<Void> outputs = new Port();
+    private final Outputs<Void> outputs = new ActorOutputs();
     private CompletableFuture<Void> compared = new CompletableFuture<>();
 
-    public static Behavior<Command> create(Supplies supplies, Inbox<Command> inbox) {
+    public static Behavior<Command> create(Dependencies dependencies, Inbox<Command> inbox) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(new RoundDue(), supplies.every());
+            timers.startTimerWithFixedDelay(new RoundDue(), dependencies.interval());
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            return new UserActor(context, supplies, inbox);
+            return new UserActor(context, dependencies, inbox);
         }));
     }
 
-    private UserActor(ActorContext<Command> context, Supplies supplies, Inbox<Command> inbox) {
+    private UserActor(ActorContext<Command> context, Dependencies dependencies, Inbox<Command> inbox) {
         super(context);
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.inbox = inbox;
     }
 
@@ -91,7 +91,7 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
         } else {
             step(command);
         }
-        supplies.outbox().flush();
+        dependencies.outbox().flush();
         return this;
     }
 
@@ -109,24 +109,24 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
     }
 
     private UserTable users() {
-        return supplies.users().get();
+        return dependencies.users().get();
     }
 
     private void advance(UserInput input) {
-        supplies.machine().on(input, supplies.clock().now(), outputs);
+        dependencies.machine().on(input, dependencies.clock().now(), outputs);
     }
 
-    private final class Port implements Outputs<Void> {
+    private final class ActorOutputs implements Outputs<Void> {
 
         @Override
         public void send(NodeId to, Message message, int waitsMillis) {
-            supplies.outbox().send(to, message, waitsMillis);
+            dependencies.outbox().send(to, message, waitsMillis);
         }
 
         @Override
         public void publish(Message event) {
             switch ((UserNotice) event) {
-                case UserNotice.Learnt(var users) -> supplies.learn().accept(users);
+                case UserNotice.Learnt(var users) -> dependencies.learn().accept(users);
                 case UserNotice.Compared _ -> compared.complete(null);
             }
         }

@@ -26,10 +26,10 @@ public final class Answers {
     private final Responder responder;
     private final Sources sources;
     private final Restoring restoring;
-    private final Surroundings node;
+    private final JobContext node;
 
     /// @param restoring is notified of corrupt rows that are found while a reply is built
-    public Answers(Responder responder, Sources sources, Restoring restoring, Surroundings node) {
+    public Answers(Responder responder, Sources sources, Restoring restoring, JobContext node) {
         this.responder = responder;
         this.sources = sources;
         this.restoring = restoring;
@@ -40,9 +40,9 @@ public final class Answers {
     ///
     /// @param surveyed called on another thread with the result of the survey. The actor must pass that result to
     ///     [#answer]
-    void asked(NodeId from, SyncRequest request, Consumer<SurveyAnswer> surveyed) {
+    void onRequest(NodeId from, SyncRequest request, Consumer<SurveyAnswer> surveyed) {
         Survey survey = responder.surveyFor(request, node.cluster().get());
-        if (!from.equals(node.self()) && !node.mayTell().getAsBoolean()) {
+        if (!from.equals(node.self()) && !node.mayServeCopies().getAsBoolean()) {
             node.outbox().send(from, new SyncReply.Declined(request.correlation(), Refusal.BOOTSTRAPPING));
         } else if (survey == null) {
             answer(from, request, null);

@@ -27,7 +27,7 @@ public final class Audits {
 
     private static final int RUNNING_MAX = 4;
     /// Maximum duration of an audit, because idle HTTP connections are closed after 30 s.
-    private static final long LASTS_MILLIS_MAX = 25_000;
+    private static final long DURATION_MILLIS_MAX = 25_000;
 
     private final AuditSettings settings;
     private final DialogueTable dialogues;
@@ -36,11 +36,11 @@ public final class Audits {
     private final List<Running<?>> running = new ArrayList<>();
 
     private record Running<R>(
-            PeerInquiry<R> inquiry, CompletableFuture<R> report, long untilNanos, AtomicBoolean told) {
+            PeerInquiry<R> inquiry, CompletableFuture<R> report, long untilNanos, AtomicBoolean completed) {
 
         /// Completes the future on another thread, because its callback builds a document from the result.
-        void tell() {
-            told.set(true);
+        void complete() {
+            completed.set(true);
             R found = inquiry.report();
             report.completeAsync(() -> found);
         }
@@ -48,14 +48,14 @@ public final class Audits {
         void finish(Now now) {
             if (!inquiry.isDone() && now.hasReached(untilNanos)) {
                 inquiry.breakOff();
-                tell();
+                complete();
             } else if (inquiry.isDone()) {
-                tell();
+                complete();
             }
         }
     }
 
-    public Audits(AuditSettings settings, DialogueTable dialogues, Surroundings node) {
+    public Audits(AuditSettings settings, DialogueTable dialogues, JobContext node) {
         this.settings = settings;
         this.dialogues = dialogues;
         this.clock = node.clock();
@@ -78,7 +78,7 @@ public final class Audits {
         }
         Now now = clock.now();
         PeerInquiry<R> inquiry = inquiries.apply(dialogues.open());
-        running.add(new Running<>(inquiry, report, now.nanosAfterMillis(LASTS_MILLIS_MAX), new AtomicBoolean()));
+        running.add(new Running<>(inquiry, report, now.nanosAfterMillis(DURATION_MILLIS_MAX), new AtomicBoolean()));
         inquiry.begin(now, out);
         finish(now);
     }
@@ -97,6 +97,6 @@ public final class Audits {
 
     private void finish(Now now) {
         running.forEach(each -> each.finish(now));
-        running.removeIf(each -> each.told().get() || each.report().isDone());
+        running.removeIf(each -> each.completed().get() || each.report().isDone());
     }
 }

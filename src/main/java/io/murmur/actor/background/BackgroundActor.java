@@ -89,11 +89,11 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private final BooleanSupplier isSource;
     private final Outbox outbox;
     private boolean quiet;
-    private boolean dozes;
+    private boolean ticksSlowly;
 
-    public static Behavior<Command> create(Jobs jobs, Surroundings node, Inbox<Command> inbox) {
+    public static Behavior<Command> create(Jobs jobs, JobContext node, Inbox<Command> inbox) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            ThreadPriority.giveWay();
+            ThreadPriority.lowerForCurrentThread();
             timers.startSingleTimer(new TickDue(), TICK);
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
             return new BackgroundActor(context, jobs, node, inbox, timers);
@@ -103,7 +103,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private BackgroundActor(
             ActorContext<Command> context,
             Jobs jobs,
-            Surroundings node,
+            JobContext node,
             Inbox<Command> inbox,
             TimerScheduler<Command> timers) {
         super(context);
@@ -138,8 +138,8 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
 
     private void wake() {
         quiet = false;
-        if (dozes) {
-            dozes = false;
+        if (ticksSlowly) {
+            ticksSlowly = false;
             timers.startSingleTimer(new TickDue(), TICK);
         }
     }
@@ -161,9 +161,9 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case Command.Verify(var plan, var report) -> jobs.audits().verify(plan, report);
             case Command.Explain(var key, var plan, var report) -> jobs.audits().explain(key, plan, report);
             case TickDue _ -> {
-                dozes = quiet && !jobs.filling().isBusy();
+                ticksSlowly = quiet && !jobs.filling().isBusy();
                 quiet = true;
-                timers.startSingleTimer(new TickDue(), dozes ? QUIET_TICK : TICK);
+                timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
                 tick();
             }
             case Command.FollowEpoch _ -> tick();
@@ -174,7 +174,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private void take(NodeId from, SyncMessage message) {
         switch (message) {
             case SyncMessage.Announced announced -> jobs.exchanges().announced(from, announced);
-            case SyncMessage.Unpushed telling -> jobs.pulls().told(from, telling);
+            case SyncMessage.Unpushed unpushed -> jobs.pulls().notified(from, unpushed);
             case SyncMessage.Pulled pulled -> jobs.pulls().confirmed(from, pulled);
             case SyncReply reply -> {
                 jobs.exchanges().answered(from, reply);
@@ -189,7 +189,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             }
             case SyncRequest request ->
                 jobs.answers()
-                        .asked(
+                        .onRequest(
                                 from,
                                 request,
                                 finding -> context.getSelf().tell(new LanesAnswered(from, request, finding)));
@@ -198,9 +198,9 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
 
     private void take(ReplicaNotice notice) {
         switch (notice) {
-            case ReplicaNotice.KeyDied died -> jobs.purging().died(died);
+            case ReplicaNotice.KeyDeleted died -> jobs.purging().died(died);
             case ReplicaNotice.EventsMissed missed -> jobs.purging().missed(missed);
-            case ReplicaNotice.KeyEnds ends -> jobs.purging().ends(ends);
+            case ReplicaNotice.KeyWillExpire ends -> jobs.purging().ends(ends);
             case ReplicaNotice.Unpushed(var partitions) -> jobs.pulls().written(partitions);
             case ReplicaNotice.RowDamaged(var partition, var key) ->
                 jobs.restoring().damaged(partition, key);

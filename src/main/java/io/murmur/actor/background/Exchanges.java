@@ -26,21 +26,21 @@ public final class Exchanges {
     /// @param changes returns a number that changes whenever this node's replicas or the set of reachable nodes
     ///     change
     /// @param listener called on the actor's thread with every notice; must not throw
-    public record Ties(IntSupplier sourcesNeeded, LongSupplier changes, Consumer<ExchangeNotice> listener) {}
+    public record Callbacks(IntSupplier sourcesNeeded, LongSupplier changes, Consumer<ExchangeNotice> listener) {}
 
     private final ExchangeMachine machine;
     private final ExchangeStatistics statistics;
-    private final Ties ties;
+    private final Callbacks callbacks;
     private final Purging purging;
-    private final Surroundings node;
+    private final JobContext node;
     private final Protocol<ExchangeInput, ExchangeNotice> protocol;
 
     /// @param purging is notified when this node holds the same data as a peer
     public Exchanges(
-            ExchangeMachine machine, ExchangeStatistics statistics, Ties ties, Purging purging, Surroundings node) {
+            ExchangeMachine machine, ExchangeStatistics statistics, Callbacks callbacks, Purging purging, JobContext node) {
         this.machine = machine;
         this.statistics = statistics;
-        this.ties = ties;
+        this.callbacks = callbacks;
         this.purging = purging;
         this.node = node;
         this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, this::note);
@@ -68,9 +68,9 @@ public final class Exchanges {
         NodeId peer = machine.peer();
         int ofPeer = peer == null ? 0 : node.clients().applyAsInt(peer);
         protocol.on(new ExchangeInput.Ticked(
-                ties.sourcesNeeded().getAsInt(),
+                callbacks.sourcesNeeded().getAsInt(),
                 Math.max(clients, ofPeer),
-                ties.changes().getAsLong()));
+                callbacks.changes().getAsLong()));
     }
 
     private void note(ExchangeNotice notice) {
@@ -81,6 +81,6 @@ public final class Exchanges {
         if (notice instanceof ExchangeNotice.Agreed(var peer, var partitions)) {
             purging.agreed(peer, partitions);
         }
-        ties.listener().accept(notice);
+        callbacks.listener().accept(notice);
     }
 }

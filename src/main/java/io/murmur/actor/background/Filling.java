@@ -30,21 +30,21 @@ public final class Filling {
     /// @param catchesUpAll returns whether this node has to catch up in all its partitions
     /// @param listener called on the actor's thread with every notice; must not throw
     /// @param progress called after each tick
-    public record Ties(BooleanSupplier catchesUpAll, Consumer<ExchangeNotice> listener, Consumer<Progress> progress) {}
+    public record Callbacks(BooleanSupplier catchesUpAll, Consumer<ExchangeNotice> listener, Consumer<Progress> progress) {}
 
     private final FillMachine machine;
     private final HandoffMachine handoff;
-    private final Ties ties;
-    private final Surroundings node;
+    private final Callbacks callbacks;
+    private final JobContext node;
     private final Protocol<FillMachine.Input, ExchangeNotice> protocol;
 
     /// @param handoff drops the partitions that leave this node
-    public Filling(FillMachine machine, HandoffMachine handoff, Ties ties, Surroundings node) {
+    public Filling(FillMachine machine, HandoffMachine handoff, Callbacks callbacks, JobContext node) {
         this.machine = machine;
         this.handoff = handoff;
-        this.ties = ties;
+        this.callbacks = callbacks;
         this.node = node;
-        this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, ties.listener());
+        this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, callbacks.listener());
     }
 
     void answered(NodeId from, SyncReply reply) {
@@ -60,9 +60,9 @@ public final class Filling {
         int clients = Math.max(
                 node.clients().applyAsInt(node.self()),
                 peer == null ? 0 : node.clients().applyAsInt(peer));
-        protocol.on(new FillMachine.Input.Ticked(clients, ties.catchesUpAll().getAsBoolean()));
+        protocol.on(new FillMachine.Input.Ticked(clients, callbacks.catchesUpAll().getAsBoolean()));
         var done = new Moves.Done(new TreeMap<>(machine.caughtUp()), new TreeMap<>(handoff.emptied()));
-        ties.progress().accept(new Progress(done, handoff.emptyEpoch()));
+        callbacks.progress().accept(new Progress(done, handoff.emptyEpoch()));
     }
 
     /// Returns whether the job is waiting for a peer or for its rate limit.

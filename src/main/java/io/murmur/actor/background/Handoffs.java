@@ -20,13 +20,13 @@ public final class Handoffs {
     /// For each partition, the last reason why its handoff failed. A reason is logged only when it changes.
     private final TreeMap<Integer, String> deferred = new TreeMap<>();
 
-    public Handoffs(HandoffMachine machine, HandoffStatistics statistics, Surroundings node) {
+    public Handoffs(HandoffMachine machine, HandoffStatistics statistics, JobContext node) {
         this.statistics = statistics;
         this.protocol = new Protocol<>(machine, node, HandoffNotice.class, this::note);
     }
 
     void answered(NodeId from, SyncReply reply) {
-        protocol.on(new HandoffInput.Told(from, reply));
+        protocol.on(new HandoffInput.Answered(from, reply));
     }
 
     void replied(NodeId from, ReplicaReply reply) {

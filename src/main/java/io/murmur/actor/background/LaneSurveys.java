@@ -38,9 +38,9 @@ public final class LaneSurveys {
         if (asked.isEmpty()) {
             asked.add(lanes.getFirst());
         }
-        Gathering gathering = new Gathering(asked.size(), answer);
+        ResultCollector collector = new ResultCollector(asked.size(), answer);
         for (Inbox<LaneActor.Command> lane : asked) {
-            lane.offer(new LaneActor.Command.Survey(survey, gathering));
+            lane.offer(new LaneActor.Command.Survey(survey, collector));
         }
     }
 
@@ -62,12 +62,12 @@ public final class LaneSurveys {
         boolean _ = lanes.get(partition % lanes.size()).offer(new LaneActor.Command.CorrectTree(partition, segment));
     }
 
-    private static final class Gathering implements Consumer<SurveyAnswer> {
+    private static final class ResultCollector implements Consumer<SurveyAnswer> {
         private final Consumer<SurveyAnswer> answer;
         private int waiting;
         private @Nullable SurveyAnswer found;
 
-        Gathering(int lanes, Consumer<SurveyAnswer> answer) {
+        ResultCollector(int lanes, Consumer<SurveyAnswer> answer) {
             this.waiting = lanes;
             this.answer = answer;
         }

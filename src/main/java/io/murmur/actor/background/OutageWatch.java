@@ -24,7 +24,7 @@ public final class OutageWatch {
     private final OutageLog log;
     private final LongSupplier writes;
     private final LongSupplier wallMillis;
-    private final Consumer<OutageHistory> keep;
+    private final Consumer<OutageHistory> persist;
     private volatile Set<NodeId> apart;
 
     /// Tests whether a node is a member. A membership view may still list a node that has just left.
@@ -34,14 +34,14 @@ public final class OutageWatch {
     ///
     /// @param writes returns the number of writes that this node has coordinated since it started
     /// @param wallMillis the wall clock
-    /// @param keep stores the history whenever an outage begins, ends or is healed; must not block
+    /// @param persist stores the history whenever an outage begins, ends or is healed; must not block
     public OutageWatch(
-            NodeId self, OutageLog log, LongSupplier writes, LongSupplier wallMillis, Consumer<OutageHistory> keep) {
+            NodeId self, OutageLog log, LongSupplier writes, LongSupplier wallMillis, Consumer<OutageHistory> persist) {
         this.self = self;
         this.log = log;
         this.writes = writes;
         this.wallMillis = wallMillis;
-        this.keep = keep;
+        this.persist = persist;
         this.apart = log.apart();
     }
 
@@ -74,7 +74,7 @@ public final class OutageWatch {
         Set<NodeId> now = log.apart();
         if (!now.equals(apart)) {
             apart = now;
-            keep.accept(log.cuts(writes.getAsLong()));
+            persist.accept(log.history(writes.getAsLong()));
         }
     }
 
@@ -117,7 +117,7 @@ public final class OutageWatch {
     }
 
     /// Returns all recorded outages.
-    public synchronized OutageHistory cuts() {
-        return log.cuts(writes.getAsLong());
+    public synchronized OutageHistory history() {
+        return log.history(writes.getAsLong());
     }
 }

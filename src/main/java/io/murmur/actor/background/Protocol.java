@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /// @param <N> the type of the machine's notices
 /// @param notices the class of the notices
 /// @param listener receives the notices
-record Protocol<I, N>(ClusterMachine<I, N> machine, Surroundings node, Class<N> notices, Consumer<N> listener)
+record Protocol<I, N>(ClusterMachine<I, N> machine, JobContext node, Class<N> notices, Consumer<N> listener)
         implements Outputs<N> {
 
     void on(I input) {
@@ -25,7 +25,7 @@ record Protocol<I, N>(ClusterMachine<I, N> machine, Surroundings node, Class<N> 
     /// holds the same data as a complete node. The exception is a recovery, in which all remaining nodes lack data.
     @Override
     public void send(NodeId to, Message message, int waitsMillis) {
-        if (!(message instanceof SyncMessage.Announced) || node.mayTell().getAsBoolean()) {
+        if (!(message instanceof SyncMessage.Announced) || node.mayServeCopies().getAsBoolean()) {
             node.outbox().send(to, message, waitsMillis);
         }
     }

@@ -16,10 +16,10 @@ public final class Pulls {
 
     private final PullMachine machine;
     private final PullStatistics statistics;
-    private final Surroundings node;
+    private final JobContext node;
     private final Protocol<PullInput, ExchangeNotice> protocol;
 
-    public Pulls(PullMachine machine, PullStatistics statistics, Surroundings node) {
+    public Pulls(PullMachine machine, PullStatistics statistics, JobContext node) {
         this.machine = machine;
         this.statistics = statistics;
         this.node = node;
@@ -32,8 +32,8 @@ public final class Pulls {
     }
 
     /// Handles the notice that another replica has asynchronous writes for this node to fetch.
-    void told(NodeId from, SyncMessage.Unpushed telling) {
-        protocol.on(new PullInput.Told(from, telling));
+    void notified(NodeId from, SyncMessage.Unpushed unpushed) {
+        protocol.on(new PullInput.Notified(from, unpushed));
     }
 
     /// Handles the confirmation that another replica has fetched this node's writes.

@@ -21,17 +21,17 @@ public final class Purging {
     private final PurgeStatistics statistics;
     private final Protocol<PurgeInput, PurgeNotice> protocol;
 
-    public Purging(PurgeMachine machine, PurgeStatistics statistics, Surroundings node) {
+    public Purging(PurgeMachine machine, PurgeStatistics statistics, JobContext node) {
         this.machine = machine;
         this.statistics = statistics;
         this.protocol = new Protocol<>(machine, node, PurgeNotice.class, this::note);
     }
 
-    void died(ReplicaNotice.KeyDied key) {
+    void died(ReplicaNotice.KeyDeleted key) {
         protocol.on(new PurgeInput.Died(key));
     }
 
-    void ends(ReplicaNotice.KeyEnds key) {
+    void ends(ReplicaNotice.KeyWillExpire key) {
         protocol.on(new PurgeInput.Ends(key));
     }
 

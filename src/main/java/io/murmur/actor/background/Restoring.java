@@ -25,7 +25,7 @@ public final class Restoring {
     private final Protocol<RestoreInput, RestoreNotice> protocol;
     private int deferredLogged;
 
-    public Restoring(RestoreMachine machine, ScrubStatistics statistics, Surroundings node) {
+    public Restoring(RestoreMachine machine, ScrubStatistics statistics, JobContext node) {
         this.machine = machine;
         this.statistics = statistics;
         this.protocol = new Protocol<>(machine, node, RestoreNotice.class, this::note);

@@ -19,11 +19,11 @@ public final class Scrubbing {
 
     private final ScrubStatistics statistics;
     private final LaneSurveys lanes;
-    private final Surroundings node;
+    private final JobContext node;
     private final Protocol<ScrubInput, ScrubNotice> protocol;
     private int logged;
 
-    public Scrubbing(ScrubMachine machine, ScrubStatistics statistics, LaneSurveys lanes, Surroundings node) {
+    public Scrubbing(ScrubMachine machine, ScrubStatistics statistics, LaneSurveys lanes, JobContext node) {
         this.statistics = statistics;
         this.lanes = lanes;
         this.node = node;
@@ -56,16 +56,16 @@ public final class Scrubbing {
         }
         if (logged < LOGGED_MAX) {
             logged++;
-            LOG.error("Scrub found in partition {}: {}", partition, sentence(flaw));
+            LOG.error("Scrub found in partition {}: {}", partition, describe(flaw));
         }
     }
 
-    private static String sentence(Flaw flaw) {
-        String whose = " of key \"" + flaw.key() + "\"";
+    private static String describe(Flaw flaw) {
+        String ofKey = " of key \"" + flaw.key() + "\"";
         return switch (flaw.kind()) {
-            case OBJECT_UNREADABLE -> "the object" + whose + " is unreadable or missing. It will be restored from other replicas";
+            case OBJECT_UNREADABLE -> "the object" + ofKey + " is unreadable or missing. It will be restored from other replicas";
             case OBJECT_UNLIKE_INDEX ->
-                "the object" + whose + " does not match its index row. It will be restored from other replicas";
+                "the object" + ofKey + " does not match its index row. It will be restored from other replicas";
             case INDEX_UNREADABLE -> "the index of segment " + flaw.segment() + " cannot be read";
             case INDEX_UNLIKE_TREE ->
                 "segment " + flaw.segment() + " of the Merkle tree does not match the stored rows. It will be"

@@ -55,7 +55,7 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
     /// @param machine creates the state machine from the boot number of the coordinator
     /// @param cluster the current state of the cluster, as this node knows it
     /// @param inFlight where the coordinator publishes its number of requests in flight
-    public record Supplies(
+    public record Dependencies(
             LongFunction<CoordinatorMachine> machine,
             Supplier<ClusterState> cluster,
             NodeId self,
@@ -78,18 +78,18 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
     /// @param index the index of the coordinator in `coordinators`
     /// @param boot a random number that identifies this start of the process
     public static Behavior<Command> create(
-            Supplies supplies, Coordinators coordinators, int index, long boot, Duration tick) {
+            Dependencies dependencies, Coordinators coordinators, int index, long boot, Duration tick) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Inbox<Command> inbox = coordinators.inbox(index);
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            CoordinatorMachine machine = supplies.machine().apply(DialogueTable.askerOf(boot, index));
-            return new CoordinatorActor(context, supplies, inbox, machine, new Ticks<>(timers, new TickDue(), tick));
+            CoordinatorMachine machine = dependencies.machine().apply(DialogueTable.askerOf(boot, index));
+            return new CoordinatorActor(context, dependencies, inbox, machine, new Ticks<>(timers, new TickDue(), tick));
         }));
     }
 
     private CoordinatorActor(
             ActorContext<Command> context,
-            Supplies supplies,
+            Dependencies dependencies,
             Inbox<Command> inbox,
             CoordinatorMachine machine,
             Ticks<Command> ticks) {
@@ -97,12 +97,12 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
         this.inbox = inbox;
         this.machine = machine;
         this.ticks = ticks;
-        this.self = supplies.self();
-        this.clock = supplies.clock();
-        this.inFlight = supplies.inFlight();
-        this.outputs = new PendingReplies(supplies.outbox(), clock);
+        this.self = dependencies.self();
+        this.clock = dependencies.clock();
+        this.inFlight = dependencies.inFlight();
+        this.outputs = new PendingReplies(dependencies.outbox(), clock);
         this.now = clock.now();
-        this.cluster = supplies.cluster();
+        this.cluster = dependencies.cluster();
     }
 
     @Override
@@ -111,7 +111,7 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
         switch (command) {
             case Command.Drain _ -> inbox.drain(BATCH_MAX, this::step);
             case TickDue _ -> {
-                ticks.came();
+                ticks.onTick();
                 // Handle the inbox first, so that a request does not time out while its reply is already queued.
                 inbox.drain(BATCH_MAX, this::step);
                 advance(new CoordinatorInput.Ticked());
@@ -119,7 +119,7 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
             case Command.Submit _, Command.Take _ -> step(command);
         }
         outputs.flush();
-        machine.left(clock.nanos());
+        machine.messagesSent(clock.nanos());
         inFlight.set(machine.inFlight());
         ticks.keep(machine.hasWork());
         return this;

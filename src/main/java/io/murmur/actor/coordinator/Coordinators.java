@@ -25,7 +25,7 @@ public final class Coordinators implements ClientOperations {
     /// The inbox capacity for each operation in flight. An operation has only a few replies, so they always fit.
     private static final int COMMANDS_PER_OPERATION = 16;
     /// Total size of the objects that may wait in an inbox before further reads from disk should pause.
-    private static final long BYTES_BEHIND = 8L << 20;
+    private static final long BACKLOG_BYTES_MAX = 8L << 20;
 
     private final List<Inbox<CoordinatorActor.Command>> inboxes;
     private final int waitingMax;
@@ -54,7 +54,7 @@ public final class Coordinators implements ClientOperations {
     /// a coordinator.
     public boolean areBehind() {
         for (Inbox<CoordinatorActor.Command> inbox : inboxes) {
-            if (inbox.bytes() > BYTES_BEHIND) {
+            if (inbox.bytes() > BACKLOG_BYTES_MAX) {
                 return true;
             }
         }
@@ -70,7 +70,7 @@ public final class Coordinators implements ClientOperations {
     }
 
     /// Returns whether a reply with this correlation id is meant for the background actor.
-    public static boolean isOfBackground(long correlation) {
+    public static boolean isForBackgroundActor(long correlation) {
         return DialogueTable.partOf(correlation) == BACKGROUND;
     }
 

@@ -43,7 +43,7 @@ final class PendingReplies implements Outputs<Outcome> {
     @Override
     public void send(NodeId to, Message message, int waitsMillis) {
         if (message instanceof PeerMessage.Forwarded result) {
-            outbox.answer(to, result, askedFor(result));
+            outbox.answer(to, result, timingOf(result));
         } else {
             outbox.send(to, message, waitsMillis);
         }
@@ -51,10 +51,10 @@ final class PendingReplies implements Outputs<Outcome> {
 
     /// Splits the time spent here into waiting and processing. Network time between this node and replicas is left out:
     /// the forwarding node counts it as part of its own round trip.
-    private static Outbox.Asked askedFor(PeerMessage.Forwarded result) {
+    private static Outbox.RequestTiming timingOf(PeerMessage.Forwarded result) {
         LatencyBreakdown latency = new LatencyBreakdown(result.path(), List.of());
         long waited = latency.nanosOf(TimeKind.WAITING);
-        return new Outbox.Asked(result.endedNanos() - waited - latency.nanosOf(TimeKind.PROCESSING), waited);
+        return new Outbox.RequestTiming(result.endedNanos() - waited - latency.nanosOf(TimeKind.PROCESSING), waited);
     }
 
     @Override

@@ -42,22 +42,22 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
 
     /// The dependencies of the actor.
     ///
-    /// @param every the interval between two rounds
+    /// @param interval the interval between two rounds
     /// @param condition returns the current state of this node; called in each round on the actor's thread
-    /// @param board the view in which the reports are published
-    public record Supplies(
+    /// @param view the view in which the reports are published
+    public record Dependencies(
             GossipMachine machine,
-            Duration every,
+            Duration interval,
             Supplier<NodeCondition> condition,
-            GossipView board,
+            GossipView view,
             Outbox outbox,
             NodeClock clock) {}
 
-    private static final class Port implements Outputs<Void> {
+    private static final class ActorOutputs implements Outputs<Void> {
 
         private final Outbox outbox;
 
-        private Port(Outbox outbox) {
+        private ActorOutputs(Outbox outbox) {
             this.outbox = outbox;
         }
 
@@ -70,23 +70,23 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
         public void publish(Message event) {}
     }
 
-    private final Supplies supplies;
+    private final Dependencies dependencies;
     private final Inbox<Command> inbox;
     private final Outputs<Void> outputs;
 
-    public static Behavior<Command> create(Supplies supplies, Inbox<Command> inbox) {
+    public static Behavior<Command> create(Dependencies dependencies, Inbox<Command> inbox) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(new RoundDue(), supplies.every());
+            timers.startTimerWithFixedDelay(new RoundDue(), dependencies.interval());
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            return new GossipActor(context, supplies, inbox);
+            return new GossipActor(context, dependencies, inbox);
         }));
     }
 
-    private GossipActor(ActorContext<Command> context, Supplies supplies, Inbox<Command> inbox) {
+    private GossipActor(ActorContext<Command> context, Dependencies dependencies, Inbox<Command> inbox) {
         super(context);
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.inbox = inbox;
-        this.outputs = new Port(supplies.outbox());
+        this.outputs = new ActorOutputs(dependencies.outbox());
     }
 
     @Override
@@ -95,22 +95,22 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
             case Command.Drain _ -> inbox.drain(BATCH_MAX, this::step);
             case Command.TakeGossip _, Command.FollowMembers _, Private _ -> step(command);
         }
-        supplies.board().show(supplies.machine().table());
-        supplies.outbox().flush();
+        dependencies.view().show(dependencies.machine().table());
+        dependencies.outbox().flush();
         return this;
     }
 
     private void step(Command command) {
         switch (command) {
-            case Command.TakeGossip(var from, var message) -> advance(new GossipInput.Told(from, message));
+            case Command.TakeGossip(var from, var message) -> advance(new GossipInput.Received(from, message));
             case Command.FollowMembers(var members) -> advance(new GossipInput.MembersChanged(members));
             case RoundDue _ ->
-                advance(new GossipInput.Ticked(supplies.condition().get()));
+                advance(new GossipInput.Ticked(dependencies.condition().get()));
             case Command.Drain _ -> {}
         }
     }
 
     private void advance(GossipInput input) {
-        supplies.machine().on(input, supplies.clock().now(), outputs);
+        dependencies.machine().on(input, dependencies.clock().now(), outputs);
     }
 }

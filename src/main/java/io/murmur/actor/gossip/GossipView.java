@@ -19,7 +19,7 @@ public final class GossipView {
     /// @param members the number of nodes that may send reports
     /// @param nanoClock the actor's monotonic clock, in nanoseconds
     public GossipView(int members, LongSupplier nanoClock) {
-        this.table = GossipTable.ofNobody(members);
+        this.table = GossipTable.empty(members);
         this.nanoClock = nanoClock;
     }
 

@@ -8,7 +8,7 @@ import io.murmur.cluster.bootstrap.BootstrapLimits;
 import io.murmur.cluster.bootstrap.BootstrapState;
 import io.murmur.cluster.bootstrap.BootstrapStatus;
 import io.murmur.cluster.bootstrap.CallBack;
-import io.murmur.cluster.bootstrap.QuestionSender;
+import io.murmur.cluster.bootstrap.RequestSender;
 import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
@@ -43,7 +43,7 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
 
     /// Messages from nodes without a cluster.
     public sealed interface Command {
-        record HearQuestion(BootstrapMessage.Question question) implements Command {}
+        record HearQuestion(BootstrapMessage.Request question) implements Command {}
 
         record HearAnswer(BootstrapMessage.Answer answer) implements Command {}
 
@@ -67,7 +67,7 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     /// @param terms this node's configuration
     /// @param random generates cluster ids and round numbers. It is unpredictable in production, and only this
     ///     actor uses it
-    public record Plan(QuestionSender asker, ClusterTerms terms, BootstrapLimits limits, RandomGenerator random) {
+    public record Plan(RequestSender asker, ClusterTerms terms, BootstrapLimits limits, RandomGenerator random) {
 
         BootstrapDecider decider() {
             return new BootstrapDecider(asker, terms, limits, random, Safeguards.ALL);
@@ -79,7 +79,7 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     /// @param addresses the addresses of all configured nodes
     /// @param listener called on the actor's thread with each status, including the first; must neither block nor
     ///     throw
-    public record Surroundings(
+    public record Dependencies(
             BootstrapFile file,
             Addresses addresses,
             AddressSender greeter,
@@ -93,36 +93,36 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     /// Starts the bootstrap at once.
     ///
     /// @throws IllegalArgumentException when a configured node has no address
-    public static Behavior<Command> create(Plan plan, Surroundings surroundings) {
-        surroundings.addresses().requireAll(plan.terms().nodes());
+    public static Behavior<Command> create(Plan plan, Dependencies dependencies) {
+        dependencies.addresses().requireAll(plan.terms().nodes());
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Duration tick = Duration.ofMillis(Math.max(1, plan.limits().roundMillisMin() / TICKS_PER_ROUND));
             Introduction self = plan.asker().self();
             BootstrapActor actor = new BootstrapActor(
                     context,
                     plan,
-                    surroundings,
-                    surroundings.file().read(self.name(), self.node()),
+                    dependencies,
+                    dependencies.file().read(self.name(), self.node()),
                     new Ticks<>(timers, new TickDue(), tick));
-            return actor.decide(new BootstrapCommand.Start(), Port.NOBODY);
+            return actor.decide(new BootstrapCommand.Start(), ActorOutputs.NO_REPLY_ADDRESS);
         }));
     }
 
     private final BootstrapDecider decider;
     private final Plan plan;
-    private final Surroundings surroundings;
+    private final Dependencies dependencies;
     private final Ticks<Command> ticks;
     private BootstrapState state;
 
     private BootstrapActor(
             ActorContext<Command> context,
             Plan plan,
-            Surroundings surroundings,
+            Dependencies dependencies,
             BootstrapRecord record,
             Ticks<Command> ticks) {
         super(context);
         this.plan = plan;
-        this.surroundings = surroundings;
+        this.dependencies = dependencies;
         this.decider = plan.decider();
         this.state = BootstrapState.of(record);
         this.ticks = ticks;
@@ -133,41 +133,41 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
         return switch (command) {
             case Command.HearQuestion(var question) ->
                 decide(new BootstrapCommand.Asked(question.round(), question), question.replyTo());
-            case Command.HearAnswer(var answer) -> decide(new BootstrapCommand.Answered(answer), Port.NOBODY);
-            case Command.HearEpoch(var formed) -> decide(new BootstrapCommand.Admitted(formed), Port.NOBODY);
+            case Command.HearAnswer(var answer) -> decide(new BootstrapCommand.Answered(answer), ActorOutputs.NO_REPLY_ADDRESS);
+            case Command.HearEpoch(var formed) -> decide(new BootstrapCommand.Admitted(formed), ActorOutputs.NO_REPLY_ADDRESS);
             case Command.HearCall(var cluster, var address) ->
-                decide(new BootstrapCommand.Called(cluster, address), Port.NOBODY);
-            case Command.NoteRefusedCall() -> decide(new BootstrapCommand.CallRefused(), Port.NOBODY);
+                decide(new BootstrapCommand.Called(cluster, address), ActorOutputs.NO_REPLY_ADDRESS);
+            case Command.NoteRefusedCall() -> decide(new BootstrapCommand.CallRefused(), ActorOutputs.NO_REPLY_ADDRESS);
             case Command.FollowEpoch(var formed) -> {
                 state = state.with(new BootstrapPhase.Member(formed));
                 yield this;
             }
             case TickDue() -> {
-                ticks.came();
-                yield decide(new BootstrapCommand.Tick(), Port.NOBODY);
+                ticks.onTick();
+                yield decide(new BootstrapCommand.Tick(), ActorOutputs.NO_REPLY_ADDRESS);
             }
         };
     }
 
     private Behavior<Command> decide(BootstrapCommand command, String replyTo) throws IOException {
         Decision<BootstrapEvent, BootstrapMessage.Answer> decision =
-                decider.decide(state, command, surroundings.clock().get());
-        var outputs = new Port(plan.terms(), surroundings, replyTo);
+                decider.decide(state, command, dependencies.clock().get());
+        var outputs = new ActorOutputs(plan.terms(), dependencies, replyTo);
         outputs.runAll(decision.sendNow());
-        keep(decision);
+        persist(decision);
         outputs.runAll(decision.afterDurable());
         ticks.keep(decider.isForming(state));
         return this;
     }
 
     /// Adopts the new state only after its record is durable.
-    private void keep(Decision<BootstrapEvent, BootstrapMessage.Answer> decision) throws IOException {
+    private void persist(Decision<BootstrapEvent, BootstrapMessage.Answer> decision) throws IOException {
         BootstrapState next = state;
         for (BootstrapEvent event : decision.events()) {
             next = decider.evolve(next, event);
         }
         if (!next.record().equals(state.record())) {
-            surroundings.file().write(next.record());
+            dependencies.file().write(next.record());
         }
         state = next;
     }
@@ -176,31 +176,31 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     /// position in the list of configured names.
     ///
     /// @param replyTo the address for the reply. A decision replies only to the request that caused it
-    private record Port(ClusterTerms terms, Surroundings surroundings, String replyTo)
+    private record ActorOutputs(ClusterTerms terms, Dependencies dependencies, String replyTo)
             implements Outputs<BootstrapMessage.Answer> {
 
         /// The reply address of a decision that was not caused by a request.
-        static final String NOBODY = "";
+        static final String NO_REPLY_ADDRESS = "";
 
         @Override
         public void send(NodeId place, Message message, int waitsMillis) {
-            surroundings.greeter().greet(surroundings.addresses().of(terms.nameAt(place)), message);
+            dependencies.greeter().greet(dependencies.addresses().of(terms.nameAt(place)), message);
         }
 
         @Override
         public void answer(long correlation, BootstrapMessage.Answer answer) {
-            Invariant.check(!replyTo.equals(NOBODY), "only requests can have a reply");
-            surroundings.greeter().greet(replyTo, answer);
+            Invariant.check(!replyTo.equals(NO_REPLY_ADDRESS), "only requests can have a reply");
+            dependencies.greeter().greet(replyTo, answer);
         }
 
         @Override
         public void publish(Message event) {
             if (event instanceof CallBack(var address, var question)) {
-                surroundings.greeter().greet(address, question);
+                dependencies.greeter().greet(address, question);
                 return;
             }
             Invariant.check(event instanceof BootstrapStatus, () -> "formation does not publish " + event);
-            surroundings.listener().accept((BootstrapStatus) event);
+            dependencies.listener().accept((BootstrapStatus) event);
         }
     }
 }

@@ -34,7 +34,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
     private static final Duration TICK = Duration.ofMillis(50);
     private static final Duration QUIET_TICK = Duration.ofSeconds(1);
-    private static final long ORDER_MILLIS = 5_000;
+    private static final long ORDER_TIMEOUT_MILLIS = 5_000;
     private static final int ORDERS_MAX = 64;
 
     /// The interval between two checks for a plan step that this node could propose.
@@ -119,7 +119,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private long proposedEpoch;
     private long stepNanos = NodeClock.SYSTEM.now().nanos();
     private long gatherNanos = stepNanos;
-    private boolean dozes;
+    private boolean ticksSlowly;
 
     public static Behavior<Command> create(NodeId self, EpochAgreement agreement, Host host) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
@@ -145,14 +145,14 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     @Override
     public Behavior<Command> onMessage(Command command) {
         switch (command) {
-            case Command.Hear(var from, var message) -> hear(from, message);
+            case Command.Hear(var from, var message) -> onEpochMessage(from, message);
             case Command.Order order -> take(order);
             case TickDue _ -> tick();
         }
         proposeOrder();
-        if (command instanceof TickDue || (dozes && isBusy())) {
-            dozes = !isBusy();
-            timers.startSingleTimer(new TickDue(), dozes ? QUIET_TICK : TICK);
+        if (command instanceof TickDue || (ticksSlowly && isBusy())) {
+            ticksSlowly = !isBusy();
+            timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
         }
         return this;
     }
@@ -165,14 +165,14 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         return agreement.formed().nameOf(self) != null;
     }
 
-    private void hear(NodeId from, EpochMessage message) {
+    private void onEpochMessage(NodeId from, EpochMessage message) {
         switch (message) {
             case EpochMessage.Ask ask -> {
                 if (host.isConfirmed()) {
                     agreement.answer(from, ask, step);
                 }
             }
-            case EpochMessage.Said said -> agreement.hear(from, said, step);
+            case EpochMessage.Said said -> agreement.onReply(from, said, step);
             case EpochMessage.Decided(var formed) -> {
                 if (isMember()) {
                     agreement.learn(formed, step);
@@ -216,7 +216,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private void take(Command.Order order) {
         String obstacle = orders.size() < ORDERS_MAX ? host.obstacle() : "too many changes are pending on this node";
         if (obstacle == null) {
-            orders.add(new Waiting(order, step.now().nanosAfterMillis(ORDER_MILLIS)));
+            orders.add(new Waiting(order, step.now().nanosAfterMillis(ORDER_TIMEOUT_MILLIS)));
         } else {
             order.decided().completeExceptionally(new PlanRefused(obstacle));
         }
@@ -247,7 +247,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
     private void tick() {
         while (!orders.isEmpty() && step.now().hasReached(orders.getFirst().untilNanos())) {
-            giveUp(orders.removeFirst().order());
+            failAfterTimeout(orders.removeFirst().order());
         }
         agreement.tick(step);
         host.guardFounder();
@@ -256,7 +256,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         }
     }
 
-    private void giveUp(Command.Order order) {
+    private void failAfterTimeout(Command.Order order) {
         FormedCluster formed = agreement.formed();
         String stewards = formed.stewards().nodes().stream().map(formed::nameOf).collect(Collectors.joining(", "));
         order.decided()

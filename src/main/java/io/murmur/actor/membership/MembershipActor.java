@@ -65,16 +65,16 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     /// @param self the identity of this process
     /// @param formed the node's cluster
     /// @param endpoints the addresses at which clients reach this node
-    /// @param memories the stored progress of the other nodes' data directories
+    /// @param peerProgress the stored progress of the other nodes' data directories
     public record Plan(
             Introduction self,
             FormedCluster formed,
             ClientEndpoints endpoints,
-            PeerProgressTable memories,
+            PeerProgressTable peerProgress,
             MembershipLimits limits) {
 
         MembershipMachine machine() {
-            return new MembershipMachine(self, formed, endpoints, memories, limits, Safeguards.ALL);
+            return new MembershipMachine(self, formed, endpoints, peerProgress, limits, Safeguards.ALL);
         }
     }
 
@@ -83,13 +83,13 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     /// @param views receives each membership view, including the first
     /// @param transport receives instructions for joining the Pekko cluster
     /// @param refusals receives rejected heartbeats, to be logged
-    /// @param memories receives the progress of the other nodes' data directories, to be stored
+    /// @param peerProgress receives the progress of the other nodes' data directories, to be stored
     /// @param oldCopy receives the reason why this node must stop: its data directory is an old copy
     public record Listeners(
             Consumer<MembershipView> views,
             Consumer<TransportNotice> transport,
             Consumer<HeartbeatRefused> refusals,
-            Consumer<PeerProgressTable> memories,
+            Consumer<PeerProgressTable> peerProgress,
             Consumer<OldCopyRestored> oldCopy) {}
 
     /// The dependencies of the actor.
@@ -97,7 +97,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     /// @param addresses the addresses of the members. A member without an address gets no heartbeats
     /// @param dataDirectory returns the current state of this node's data directory
     /// @param mayBeAlone returns whether an operator has allowed this node to decide without any other member
-    public record Surroundings(
+    public record Dependencies(
             Addresses addresses,
             AddressSender greeter,
             Listeners listeners,
@@ -108,26 +108,26 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     private record TickDue() implements Command {}
 
     /// Sends the first heartbeats at once.
-    public static Behavior<Command> create(Plan plan, Surroundings surroundings) {
+    public static Behavior<Command> create(Plan plan, Dependencies dependencies) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(
                     new TickDue(), Duration.ofMillis(plan.limits().heartbeatMillis()));
-            return new MembershipActor(context, plan, surroundings)
+            return new MembershipActor(context, plan, dependencies)
                     .advance(new MembershipInput.Started(
-                            surroundings.dataDirectory().get()));
+                            dependencies.dataDirectory().get()));
         }));
     }
 
-    private final Surroundings surroundings;
+    private final Dependencies dependencies;
     private final NodeId self;
     private final MembershipMachine machine;
     private Outputs<Void> outputs;
     private boolean hasLeft;
 
-    private MembershipActor(ActorContext<Command> context, Plan plan, Surroundings surroundings) {
+    private MembershipActor(ActorContext<Command> context, Plan plan, Dependencies dependencies) {
         super(context);
-        this.surroundings = surroundings;
-        this.outputs = new Port(plan.formed(), surroundings);
+        this.dependencies = dependencies;
+        this.outputs = new ActorOutputs(plan.formed(), dependencies);
         this.machine = plan.machine();
         this.self = plan.self().node();
     }
@@ -143,26 +143,26 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             case Command.NoteTransport(var joined) -> advance(new MembershipInput.TransportChanged(joined));
             case TickDue() ->
                 advance(new MembershipInput.Ticked(
-                        surroundings.dataDirectory().get(),
-                        surroundings.mayBeAlone().getAsBoolean()));
+                        dependencies.dataDirectory().get(),
+                        dependencies.mayBeAlone().getAsBoolean()));
         };
     }
 
     private Behavior<Command> follow(FormedCluster formed) {
         hasLeft |= formed.nameOf(self) == null;
-        outputs = new Port(formed, surroundings);
+        outputs = new ActorOutputs(formed, dependencies);
         return advance(new MembershipInput.EpochChanged(formed));
     }
 
     private Behavior<Command> advance(MembershipInput input) {
         if (!hasLeft) {
-            machine.on(input, surroundings.clock().get(), outputs);
+            machine.on(input, dependencies.clock().get(), outputs);
         }
         return this;
     }
 
     /// Executes the outputs of the membership: sends heartbeats to members with a known address, and calls listeners.
-    private record Port(FormedCluster formed, Surroundings surroundings) implements Outputs<Void> {
+    private record ActorOutputs(FormedCluster formed, Dependencies dependencies) implements Outputs<Void> {
 
         @Override
         public void send(NodeId to, Message message, int waitsMillis) {
@@ -170,9 +170,9 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             if (name == null) {
                 throw new InvariantViolation("membership greets members, not " + to);
             }
-            String address = surroundings.addresses().find(name);
+            String address = dependencies.addresses().find(name);
             if (address != null) {
-                surroundings.greeter().greet(address, message);
+                dependencies.greeter().greet(address, message);
             }
         }
 
@@ -181,12 +181,12 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             if (!(event instanceof MembershipNotice notice)) {
                 throw new InvariantViolation("membership does not publish " + event);
             }
-            Listeners listeners = surroundings.listeners();
+            Listeners listeners = dependencies.listeners();
             switch (notice) {
                 case MembershipView view -> listeners.views().accept(view);
                 case TransportNotice transport -> listeners.transport().accept(transport);
                 case HeartbeatRefused refused -> listeners.refusals().accept(refused);
-                case PeerProgressTable memories -> listeners.memories().accept(memories);
+                case PeerProgressTable peerProgress -> listeners.peerProgress().accept(peerProgress);
                 case OldCopyRestored oldCopy -> listeners.oldCopy().accept(oldCopy);
             }
         }

@@ -86,7 +86,7 @@ final class BatchGatherer {
 
     private void addVote(NodeId from, ReplicaRequest.VoidVote request) {
         try {
-            batch.add(new Loaded(from, request, StoredObject.ABSENT, objects.remainsOf(request)));
+            batch.add(new Loaded(from, request, StoredObject.ABSENT, objects.firstLiveEvent(request)));
         } catch (IOException corrupt) {
             LOG.error("The live events of {} cannot be listed: the index of events is damaged", request.actor(), corrupt);
             refuse(from, request);

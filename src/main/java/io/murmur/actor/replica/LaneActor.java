@@ -110,7 +110,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     }
 
     private final ActorContext<Command> context;
-    private final ReplicaSupplies supplies;
+    private final ReplicaDependencies dependencies;
     private final Lane lane;
     private final Inbox<Command> inbox;
     private final BatchGatherer gatherer;
@@ -122,31 +122,31 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
 
     private boolean started;
 
-    public static Behavior<Command> create(ReplicaSupplies supplies, Lane lane, Inbox<Command> inbox) {
+    public static Behavior<Command> create(ReplicaDependencies dependencies, Lane lane, Inbox<Command> inbox) {
         return Behaviors.setup(context -> {
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            return new LaneActor(context, supplies, lane, inbox);
+            return new LaneActor(context, dependencies, lane, inbox);
         });
     }
 
-    private LaneActor(ActorContext<Command> context, ReplicaSupplies supplies, Lane lane, Inbox<Command> inbox) {
+    private LaneActor(ActorContext<Command> context, ReplicaDependencies dependencies, Lane lane, Inbox<Command> inbox) {
         super(
-                PersistenceId.ofUniqueId(supplies.self().node() + "-lane-" + lane.number()),
+                PersistenceId.ofUniqueId(dependencies.self().node() + "-lane-" + lane.number()),
                 SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.1));
         this.context = context;
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.lane = lane;
         this.inbox = inbox;
-        this.lookedUp = new OperationWindow(supplies.limits().windowSize());
-        this.outputs = new LaneOutputs(supplies);
-        this.tables = new LaneTables(supplies);
+        this.lookedUp = new OperationWindow(dependencies.limits().windowSize());
+        this.outputs = new LaneOutputs(dependencies);
+        this.tables = new LaneTables(dependencies);
         this.gatherer = new BatchGatherer(
-                new ObjectLoader(supplies.dataDirectory().objects(), supplies.statistics(), outputs::publish), outputs);
+                new ObjectLoader(dependencies.dataDirectory().objects(), dependencies.statistics(), outputs::publish), outputs);
     }
 
     @Override
     public LaneState emptyState() {
-        return new LaneState(supplies.self(), lane.partitions(), supplies.limits(), lookedUp);
+        return new LaneState(dependencies.self(), lane.partitions(), dependencies.limits(), lookedUp);
     }
 
     @Override
@@ -162,11 +162,11 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     }
 
     private Effect<LaneBatch, LaneState> decideNext(LaneState state) {
-        Now began = supplies.clock().now();
+        Now began = dependencies.clock().now();
         outputs.begin(began.nanos());
         long until = began.nanosAfterMillis(GATHERING_MILLIS_MAX);
         inbox.drainAndHold(BATCH_MAX, command -> {
-            Now now = supplies.clock().now();
+            Now now = dependencies.clock().now();
             gather(command, state, now);
             return !now.hasReached(until) && !gatherer.isFull();
         });
@@ -182,7 +182,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             tables.correctionOf(state, partition, segment).ifPresent(corrections::add);
         } else if (command instanceof Command.Change(var from, var request, var deadline, var arrivedNanos)) {
             if (deadline.hasPassed(now)) {
-                supplies.statistics().expired();
+                dependencies.statistics().expired();
             } else {
                 outputs.asked(from, request.routing().correlation(), arrivedNanos);
                 gatherer.add(from, request);
@@ -194,20 +194,20 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     /// event counters that are missing from the journal. The lane must not use those counters again.
     private Effect<LaneBatch, LaneState> start(LaneState state) {
         started = true;
-        tables.makeTreesWhole(state);
-        ClusterState cluster = supplies.cluster().get();
-        var decision = supplies.decider()
+        tables.buildMissingTrees(state);
+        ClusterState cluster = dependencies.cluster().get();
+        var decision = dependencies.decider()
                 .decide(
                         state,
                         new LaneCommand.Start(
                                 lane.clean(),
                                 lane.lost(),
                                 cluster.partitionMap().foreignTo(cluster.self())),
-                        supplies.clock().now());
-        return carryOut(decision).thenRun((LaneState ready) -> {
+                        dependencies.clock().now());
+        return execute(decision).thenRun((LaneState ready) -> {
             ready.replicas().forEach(replica -> {
-                supplies.statistics().livingKeys(replica.partition(), replica.livingKeys());
-                outputs.show(replica);
+                dependencies.statistics().livingKeys(replica.partition(), replica.livingKeys());
+                outputs.publishProgress(replica);
             });
             lane.ready().accept(lane.number());
         });
@@ -220,25 +220,25 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             inbox.release();
             return Effect().none();
         }
-        supplies.statistics().decided(batch.size());
+        dependencies.statistics().decided(batch.size());
         var handle = new LaneCommand.Handle(
-                supplies.cluster().get(),
+                dependencies.cluster().get(),
                 batch,
-                supplies.gate().closedForChanges(),
+                dependencies.gate().changeRefusals(),
                 corrections,
-                supplies.gate().takesRemovals());
+                dependencies.gate().takesRemovals());
         corrections.clear();
-        return carryOut(
-                supplies.decider().decide(state, handle, supplies.clock().now()));
+        return execute(
+                dependencies.decider().decide(state, handle, dependencies.clock().now()));
     }
 
-    private EffectBuilder<LaneBatch, LaneState> carryOut(Decision<Recorded, ReplicaReply> decision) {
+    private EffectBuilder<LaneBatch, LaneState> execute(Decision<Recorded, ReplicaReply> decision) {
         outputs.run(decision.sendNow());
         if (decision.events().isEmpty()) {
             return Effect().none().thenRun(_ -> finish(decision));
         }
         LaneBatch batch = new LaneBatch(decision.events());
-        long handedOverNanos = supplies.clock().nanos();
+        long handedOverNanos = dependencies.clock().nanos();
         return Effect().persist(batch).thenRun((LaneState state) -> {
             outputs.waitedForDisk(batch.writeBeganNanos() - handedOverNanos);
             outputs.durable(batch, state);
@@ -254,7 +254,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     @Override
     public EventHandler<LaneState, LaneBatch> eventHandler() {
         return (state, batch) -> {
-            batch.recorded().forEach(recorded -> supplies.decider().evolve(state, recorded));
+            batch.recorded().forEach(recorded -> dependencies.decider().evolve(state, recorded));
             return state;
         };
     }
@@ -277,6 +277,6 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
 
     @Override
     public SnapshotAdapter<LaneState> snapshotAdapter() {
-        return new LaneSnapshots(this::emptyState, supplies.limits());
+        return new LaneSnapshots(this::emptyState, dependencies.limits());
     }
 }

@@ -77,10 +77,10 @@ public final class LaneBatch implements StorableEvent {
         } else {
             rows.deleteObject(partition, change.key());
         }
-        for (Dot gone : change.dotsGone()) {
+        for (Dot gone : change.removedDots()) {
             rows.deleteDot(partition, gone);
         }
-        for (Dot fresh : change.dotsNew()) {
+        for (Dot fresh : change.addedDots()) {
             rows.putDot(partition, fresh, change.key());
         }
     }

@@ -32,16 +32,16 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     /// warning.
     private static final int WARNED_MAX = 1_000;
 
-    private final ReplicaSupplies supplies;
+    private final ReplicaDependencies dependencies;
     private final Map<String, Integer> warnedAtTens = new HashMap<>();
     private final Outbox outbox;
-    private final AskedTimes asked = new AskedTimes();
-    /// The partitions that the current batch has changed. Used only by [#showApplied].
+    private final RequestTimes asked = new RequestTimes();
+    /// The partitions that the current batch has changed. Used only by [#publishApplied].
     private final BitSet touched = new BitSet();
 
-    LaneOutputs(ReplicaSupplies supplies) {
-        this.supplies = supplies;
-        this.outbox = supplies.newOutbox();
+    LaneOutputs(ReplicaDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.outbox = dependencies.newOutbox();
     }
 
     /// Starts a batch. The queueing time of its requests ends at `nanos`.
@@ -71,22 +71,22 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         if (extendsALease(batch)) {
             raiseChainFloor();
         }
-        batch.recorded().forEach(this::tellStored);
-        showLivingKeys(batch, state);
-        showApplied(batch, state);
+        batch.recorded().forEach(this::reportStored);
+        publishKeyCounts(batch, state);
+        publishApplied(batch, state);
     }
 
-    private void tellStored(Recorded recorded) {
+    private void reportStored(Recorded recorded) {
         if (recorded.event() instanceof ReplicaEvent.ObjectChanged changed) {
             for (Dot dot : changed.applied()) {
-                if (dot.actor().equals(supplies.self())) {
-                    supplies.statistics().named();
+                if (dot.actor().equals(dependencies.self())) {
+                    dependencies.statistics().eventCreated();
                 }
             }
         }
         RowChange row = recorded.row();
         if (row != null) {
-            supplies.stored().accept(row);
+            dependencies.stored().accept(row);
         }
     }
 
@@ -103,14 +103,14 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     /// detected. Must run before any dot of the new lease leaves this node.
     private void raiseChainFloor() {
         try {
-            supplies.dataDirectory().raiseChainFloor();
+            dependencies.dataDirectory().raiseChainFloor();
         } catch (IOException failed) {
-            supplies.stops().fatal().accept("the identity file cannot be written: " + failed.getMessage());
+            dependencies.stops().fatal().accept("the identity file cannot be written: " + failed.getMessage());
             throw new UncheckedIOException(failed);
         }
     }
 
-    private void showLivingKeys(LaneBatch batch, LaneState state) {
+    private void publishKeyCounts(LaneBatch batch, LaneState state) {
         for (Recorded recorded : batch.recorded()) {
             int delta = switch (recorded.event()) {
                 case ReplicaEvent.ObjectChanged changed -> changed.count().delta();
@@ -126,28 +126,28 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
             int partition = recorded.event().partition();
             ReplicaState replica = delta == 0 ? null : state.replica(partition);
             if (replica != null) {
-                supplies.statistics().livingKeys(partition, replica.livingKeys());
+                dependencies.statistics().livingKeys(partition, replica.livingKeys());
             }
         }
     }
 
-    private void showApplied(LaneBatch batch, LaneState state) {
+    private void publishApplied(LaneBatch batch, LaneState state) {
         for (Recorded recorded : batch.recorded()) {
             touched.set(recorded.event().partition());
         }
         for (int at = touched.nextSetBit(0); at >= 0; at = touched.nextSetBit(at + 1)) {
             ReplicaState replica = state.replica(at);
             if (replica != null) {
-                show(replica);
+                publishProgress(replica);
             }
         }
         touched.clear();
     }
 
     /// Publishes in the statistics which events a replica has applied. All these events must be durable.
-    void show(ReplicaState replica) {
-        supplies.statistics().applied(replica.partition(), replica.clock().withoutGaps());
-        supplies.statistics().newest(replica.hybridTime());
+    void publishProgress(ReplicaState replica) {
+        dependencies.statistics().applied(replica.partition(), replica.clock().withoutGaps());
+        dependencies.statistics().newest(replica.hybridTime());
     }
 
     void flush() {
@@ -161,9 +161,9 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     @Override
     public void send(NodeId to, Message message, int waitsMillis) {
-        Outbox.Asked question = message instanceof ReplicaReply reply ? asked.find(to, reply.correlation()) : null;
-        if (question != null) {
-            outbox.answer(to, message, question);
+        Outbox.RequestTiming timing = message instanceof ReplicaReply reply ? asked.find(to, reply.correlation()) : null;
+        if (timing != null) {
+            outbox.answer(to, message, timing);
         } else {
             outbox.send(to, message, waitsMillis);
         }
@@ -177,17 +177,17 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     }
 
     private void notice(ReplicaNotice notice) {
-        NodeId self = supplies.self().node();
+        NodeId self = dependencies.self().node();
         switch (notice) {
             case ReplicaNotice.VoidFound _,
-                    ReplicaNotice.KeyDied _,
-                    ReplicaNotice.KeyEnds _,
+                    ReplicaNotice.KeyDeleted _,
+                    ReplicaNotice.KeyWillExpire _,
                     ReplicaNotice.KeyExpired _,
                     ReplicaNotice.EventsMissed _,
                     ReplicaNotice.RowDamaged _,
                     ReplicaNotice.Unpushed _ -> outbox.send(self, notice);
             case ReplicaNotice.RolledBack(var partition, var seen) ->
-                supplies.stops()
+                dependencies.stops()
                         .oldCopy()
                         .accept("another node knows write " + seen + " of this node in partition " + partition
                                 + ", but this data directory lacks it: it was rolled back");
@@ -209,8 +209,8 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     /// the log.
     private void warn(ReplicaNotice.ManySiblings many) {
         int tens = many.siblings() / 10;
-        boolean isNews = warnedAtTens.getOrDefault(many.key(), 0) < tens;
-        if (isNews && warnedAtTens.size() < WARNED_MAX) {
+        boolean isNewLevel = warnedAtTens.getOrDefault(many.key(), 0) < tens;
+        if (isNewLevel && warnedAtTens.size() < WARNED_MAX) {
             warnedAtTens.put(many.key(), tens);
             LOG.warn(
                     "Key \"{}\" (partition {}) has {} siblings; at {} writes to it are refused. Write it with the"
@@ -218,7 +218,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                     many.key(),
                     many.partition(),
                     many.siblings(),
-                    supplies.limits().siblingsMax());
+                    dependencies.limits().siblingsMax());
         }
     }
 }

@@ -38,11 +38,11 @@ final class LaneTables {
     private final LaneSurveyor surveyor;
     private final Supplier<ClusterState> cluster;
 
-    LaneTables(ReplicaSupplies supplies) {
-        this.table = supplies.dataDirectory().objects();
-        this.rows = new TableHoldings(table.inPassing());
-        this.statistics = supplies.statistics();
-        this.cluster = supplies.cluster();
+    LaneTables(ReplicaDependencies dependencies) {
+        this.table = dependencies.dataDirectory().objects();
+        this.rows = new TableHoldings(table.uncached());
+        this.statistics = dependencies.statistics();
+        this.cluster = dependencies.cluster();
         this.surveyor = new LaneSurveyor(this::living, this::sumOf, Safeguards.ALL);
     }
 
@@ -87,7 +87,7 @@ final class LaneTables {
     }
 
     /// Builds the Merkle trees of replicas whose journal was written by a version without trees.
-    void makeTreesWhole(LaneState state) {
+    void buildMissingTrees(LaneState state) {
         for (ReplicaState replica : state.replicas()) {
             if (!replica.isTreeWhole()) {
                 replica.replaceTree(treeOf(replica.partition()));

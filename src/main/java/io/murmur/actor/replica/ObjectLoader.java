@@ -27,12 +27,12 @@ final class ObjectLoader {
 
     /// The maximum number of damaged keys that are logged. Each key is logged only once, so that a busy key does
     /// not fill the log.
-    private static final int TOLD_MAX = 1_000;
+    private static final int LOGGED_KEYS_MAX = 1_000;
 
     private final ObjectTable table;
     private final ReplicaStatistics statistics;
     private final Consumer<ReplicaNotice.RowDamaged> listener;
-    private final Set<Key> told = new HashSet<>();
+    private final Set<Key> loggedKeys = new HashSet<>();
 
     /// @param listener called for each damaged row, every time it is read
     ObjectLoader(ObjectTable table, ReplicaStatistics statistics, Consumer<ReplicaNotice.RowDamaged> listener) {
@@ -51,7 +51,7 @@ final class ObjectLoader {
         } catch (IOException | MalformedBytes corrupt) {
             statistics.damaged();
             listener.accept(new ReplicaNotice.RowDamaged(partition, key));
-            if (told.size() < TOLD_MAX && told.add(key)) {
+            if (loggedKeys.size() < LOGGED_KEYS_MAX && loggedKeys.add(key)) {
                 LOG.error(
                         "The stored object of key \"{}\" in partition {} is damaged and will not be served: {}."
                         + " It will be restored from the other replicas",
@@ -83,7 +83,7 @@ final class ObjectLoader {
     /// Returns the first live event in the range that `request` wants to declare void, or null if there is none.
     ///
     /// @throws IOException if the dot index cannot be read
-    Loaded.@Nullable Damage remainsOf(ReplicaRequest.VoidVote request) throws IOException {
+    Loaded.@Nullable Damage firstLiveEvent(ReplicaRequest.VoidVote request) throws IOException {
         var living = table.dots(request.routing().partition(), request.actor(), request.from(), request.to(), 1);
         return living.isEmpty()
                 ? null
@@ -92,7 +92,7 @@ final class ObjectLoader {
 
     private boolean isObjectOf(@Nullable IndexRow index, int partition, Key key) {
         try {
-            byte[] row = table.inPassing().object(partition, key);
+            byte[] row = table.uncached().object(partition, key);
             if (row == null || index == null) {
                 return (row == null) == (index == null);
             }

@@ -44,14 +44,14 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         /// A read request from a node, which may be this node.
         ///
         /// @param arrivedNanos the arrival time on the monotonic clock
-        record Look(NodeId from, ReplicaRequest.Look request, Deadline deadline, long arrivedNanos)
+        record Look(NodeId from, ReplicaRequest.Query request, Deadline deadline, long arrivedNanos)
                 implements Command {}
 
         /// Requests are waiting in the inbox.
         record Drain() implements Command {}
     }
 
-    private final ReplicaSupplies supplies;
+    private final ReplicaDependencies dependencies;
     private final Inbox<Command> inbox;
     private final ObjectTable table;
     private final ObjectLoader objects;
@@ -59,23 +59,23 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     private final Logger log;
     private long loadedBytes;
 
-    public static Behavior<Command> create(ReplicaSupplies supplies, Inbox<Command> inbox) {
+    public static Behavior<Command> create(ReplicaDependencies dependencies, Inbox<Command> inbox) {
         return Behaviors.setup(context -> {
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            return new ReaderActor(context, supplies, inbox);
+            return new ReaderActor(context, dependencies, inbox);
         });
     }
 
-    private ReaderActor(ActorContext<Command> context, ReplicaSupplies supplies, Inbox<Command> inbox) {
+    private ReaderActor(ActorContext<Command> context, ReplicaDependencies dependencies, Inbox<Command> inbox) {
         super(context);
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.inbox = inbox;
-        this.table = supplies.dataDirectory().objects();
-        this.outbox = supplies.newOutbox();
+        this.table = dependencies.dataDirectory().objects();
+        this.outbox = dependencies.newOutbox();
         this.objects = new ObjectLoader(
                 table,
-                supplies.statistics(),
-                damaged -> outbox.send(supplies.self().node(), damaged));
+                dependencies.statistics(),
+                damaged -> outbox.send(dependencies.self().node(), damaged));
         this.log = context.getLog();
     }
 
@@ -84,7 +84,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         switch (command) {
             case Command.Look look -> answer(look);
             case Command.Drain _ -> {
-                awaitRoom();
+                awaitCoordinators();
                 loadedBytes = 0;
                 inbox.drainWhile(BATCH_MAX, next -> {
                     onMessage(next);
@@ -100,17 +100,17 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
 
     /// Waits while the coordinators have a backlog of objects. Readers have their own threads, and could otherwise
     /// fill the memory.
-    private void awaitRoom() {
-        long untilNanos = supplies.clock().now().nanosAfterMillis(WAIT_MILLIS_MAX);
-        while (supplies.ways().local().isBehind() && !supplies.clock().now().hasReached(untilNanos)) {
+    private void awaitCoordinators() {
+        long untilNanos = dependencies.clock().now().nanosAfterMillis(WAIT_MILLIS_MAX);
+        while (dependencies.routes().local().isBehind() && !dependencies.clock().now().hasReached(untilNanos)) {
             LockSupport.parkNanos(WAIT_NANOS);
         }
     }
 
     private void answer(Command.Look look) {
-        Now now = supplies.clock().now();
+        Now now = dependencies.clock().now();
         if (look.deadline().hasPassed(now)) {
-            supplies.statistics().expired();
+            dependencies.statistics().expired();
             return;
         }
         ReplicaReply reply = objectionTo(look.request());
@@ -120,32 +120,32 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
             reply = Objects.requireNonNullElse(objectionTo(look.request()), reply);
         }
 
-        var asked = new Outbox.Asked(look.arrivedNanos(), now.nanos() - look.arrivedNanos());
-        outbox.answer(look.from(), reply, asked);
+        var timing = new Outbox.RequestTiming(look.arrivedNanos(), now.nanos() - look.arrivedNanos());
+        outbox.answer(look.from(), reply, timing);
     }
 
-    private @Nullable ReplicaReply objectionTo(ReplicaRequest.Look request) {
+    private @Nullable ReplicaReply objectionTo(ReplicaRequest.Query request) {
         ReplicaReply objection =
-                supplies.decider().objectionTo(request, supplies.cluster().get());
-        Refusal closed = supplies.gate().closedForLooks();
+                dependencies.decider().refusalOfRead(request, dependencies.cluster().get());
+        Refusal closed = dependencies.gate().readRefusal();
         return objection == null && closed != null
                 ? new ReplicaReply.Refused(request.routing().correlation(), closed)
                 : objection;
     }
 
-    private ReplicaReply look(ReplicaRequest.Look request, Routing routing) {
+    private ReplicaReply look(ReplicaRequest.Query request, Routing routing) {
         return switch (request) {
             case ReplicaRequest.Read(_, var key, var fullBytesMax) -> read(routing, key, fullBytesMax);
             case ReplicaRequest.ReadAfter after -> readAfter(after, routing);
             case ReplicaRequest.ListRows list -> listRows(list);
             case ReplicaRequest.Count _ ->
                 new ReplicaReply.Counted(
-                        routing.correlation(), supplies.statistics().livingKeys(routing.partition()));
+                        routing.correlation(), dependencies.statistics().livingKeys(routing.partition()));
         };
     }
 
     private ReplicaReply read(Routing routing, Key key, int fullBytesMax) {
-        supplies.statistics().read();
+        dependencies.statistics().read();
         StoredObject object = objects.load(routing.partition(), key);
         if (object == null) {
             return new ReplicaReply.Refused(routing.correlation(), Refusal.ROTTEN);
@@ -163,8 +163,8 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     /// The clock is read before the object, so the object contains at least all events in that clock. A joining
     /// node always counts as behind, because its clock may cover events whose rows it handed off earlier.
     private ReplicaReply readAfter(ReplicaRequest.ReadAfter after, Routing routing) {
-        boolean isBehind = supplies.cluster().get().isJoining(routing.partition())
-                || !supplies.statistics().applied(routing.partition()).dominates(after.seen());
+        boolean isBehind = dependencies.cluster().get().isJoining(routing.partition())
+                || !dependencies.statistics().applied(routing.partition()).dominates(after.seen());
         ReplicaReply reply = read(routing, after.key(), isBehind ? Integer.MAX_VALUE : after.fullBytesMax());
         return isBehind && reply instanceof ReplicaReply.Held(var correlation, var object)
                 ? new ReplicaReply.HeldBehind(correlation, object)
@@ -176,7 +176,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         // A small database has no keys in most partitions, so skip the scan if the key count is 0. A disk fault can
         // make the count too low. Database 0 is therefore still scanned, unless the scan would have to read the keys
         // of other databases.
-        KeyCounts keys = supplies.statistics().livingKeys(list.routing().partition());
+        KeyCounts keys = dependencies.statistics().livingKeys(list.routing().partition());
         if (keys.in(list.database()) == 0 && (list.database() != 0 || keys.total() > 0)) {
             return page.listed();
         }
@@ -192,7 +192,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     }
 
     private ReplicaReply damaged(Routing routing, Exception corrupt) {
-        supplies.statistics().damaged();
+        dependencies.statistics().damaged();
         log.error("The index of partition {} is damaged: {}", routing.partition(), corrupt.getMessage());
         return new ReplicaReply.Refused(routing.correlation(), Refusal.ROTTEN);
     }

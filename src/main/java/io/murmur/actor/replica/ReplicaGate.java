@@ -14,38 +14,38 @@ import org.jspecify.annotations.Nullable;
 /// - While the node's clock is wrong, they create no events.
 public final class ReplicaGate {
 
-    private final BooleanSupplier hasRoom;
+    private final BooleanSupplier hasDiskSpace;
     private final BooleanSupplier hasReserve;
-    private final BooleanSupplier answers;
+    private final BooleanSupplier mayServe;
     private final BooleanSupplier isClockOff;
     private final BooleanSupplier recovers;
 
     /// Creates a gate for a cluster in which no data directory was declared lost.
-    public ReplicaGate(BooleanSupplier hasRoom, BooleanSupplier answers, BooleanSupplier isClockOff) {
-        this(hasRoom, () -> false, answers, isClockOff, () -> false);
+    public ReplicaGate(BooleanSupplier hasDiskSpace, BooleanSupplier mayServe, BooleanSupplier isClockOff) {
+        this(hasDiskSpace, () -> false, mayServe, isClockOff, () -> false);
     }
 
     /// @param hasReserve returns whether a full disk still has enough reserved space for removals
-    /// @param answers returns false while the data directory is incomplete, or while no other node has confirmed
+    /// @param mayServe returns false while the data directory is incomplete, or while no other node has confirmed
     ///     this node's start
     /// @param recovers returns whether this node is being refilled after data directories were declared lost
     public ReplicaGate(
-            BooleanSupplier hasRoom,
+            BooleanSupplier hasDiskSpace,
             BooleanSupplier hasReserve,
-            BooleanSupplier answers,
+            BooleanSupplier mayServe,
             BooleanSupplier isClockOff,
             BooleanSupplier recovers) {
         this.hasReserve = hasReserve;
         this.recovers = recovers;
-        this.hasRoom = hasRoom;
-        this.answers = answers;
+        this.hasDiskSpace = hasDiskSpace;
+        this.mayServe = mayServe;
         this.isClockOff = isClockOff;
     }
 
     /// Returns all reasons to reject changes. The set is empty if changes are allowed.
-    Set<Refusal> closedForChanges() {
-        boolean full = !hasRoom.getAsBoolean();
-        boolean lacking = !answers.getAsBoolean();
+    Set<Refusal> changeRefusals() {
+        boolean full = !hasDiskSpace.getAsBoolean();
+        boolean lacking = !mayServe.getAsBoolean();
         boolean off = isClockOff.getAsBoolean();
         if (!full && !lacking && !off) {
             return Set.of();
@@ -59,7 +59,7 @@ public final class ReplicaGate {
 
     /// Returns whether the disk is full but still accepts changes that delete keys or elements.
     boolean takesRemovals() {
-        return !hasRoom.getAsBoolean() && hasReserve.getAsBoolean();
+        return !hasDiskSpace.getAsBoolean() && hasReserve.getAsBoolean();
     }
 
     private static void addIf(boolean holds, Refusal reason, Set<Refusal> reasons) {
@@ -71,18 +71,18 @@ public final class ReplicaGate {
     /// Returns whether this node's data is complete, and this process is confirmed as the only one with its node
     /// name.
     public boolean isSource() {
-        return answers.getAsBoolean();
+        return mayServe.getAsBoolean();
     }
 
     /// Returns whether other nodes may copy data from this node. After data directories were declared lost, the
     /// remaining nodes copy from each other although none of them is complete.
-    public boolean mayTell() {
+    public boolean mayServeCopies() {
         return isSource() || recovers.getAsBoolean();
     }
 
     /// Returns the reason to reject reads, or null if reads are allowed.
     @Nullable
-    Refusal closedForLooks() {
-        return answers.getAsBoolean() ? null : Refusal.BOOTSTRAPPING;
+    Refusal readRefusal() {
+        return mayServe.getAsBoolean() ? null : Refusal.BOOTSTRAPPING;
     }
 }

@@ -14,7 +14,7 @@ public final class ReplicaStatistics {
     private final AtomicLong newest = new AtomicLong();
     private final LongAdder batches = new LongAdder();
     private final LongAdder changes = new LongAdder();
-    private final LongAdder named = new LongAdder();
+    private final LongAdder eventCreated = new LongAdder();
     private final LongAdder reads = new LongAdder();
     private final LongAdder expired = new LongAdder();
     private final LongAdder damaged = new LongAdder();
@@ -41,8 +41,8 @@ public final class ReplicaStatistics {
         changes.add(requests);
     }
 
-    void named() {
-        named.increment();
+    void eventCreated() {
+        eventCreated.increment();
     }
 
     void read() {
@@ -88,8 +88,8 @@ public final class ReplicaStatistics {
 
     /// Returns the number of events that this node has created, for the writes, deletes and expiries that it
     /// coordinated.
-    public long namedCount() {
-        return named.sum();
+    public long createdEventCount() {
+        return eventCreated.sum();
     }
 
     /// Returns the number of requests that were dropped because their deadline had passed.

@@ -5,7 +5,7 @@ import io.murmur.actor.LocalActors;
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.Overload;
-import io.murmur.cluster.features.LevelTold;
+import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.leaderless.operation.message.EnvelopeCheck;
 import io.murmur.machine.Message;
@@ -23,10 +23,10 @@ import io.murmur.wire.message.MessageKind;
 public final class FrameIntake {
 
     /// The receivers of messages and notices, and the identity of this node.
-    public record Ways(
+    public record Routes(
             LocalIdentity localIdentity, LocalActors local, MembershipMessages greetings, FrameStatistics statistics) {}
 
-    private final Ways ways;
+    private final Routes routes;
     private final Outbox outbox;
     private final FrameLimits limits;
     private final EnvelopeCheck check;
@@ -34,32 +34,32 @@ public final class FrameIntake {
     private ClusterId decodesFor;
 
     /// @param outbox sends the replies to requests that are rejected immediately
-    public FrameIntake(Ways ways, Outbox outbox, FrameLimits limits) {
-        this.ways = ways;
+    public FrameIntake(Routes routes, Outbox outbox, FrameLimits limits) {
+        this.routes = routes;
         this.outbox = outbox;
         this.limits = limits;
-        this.check = new EnvelopeCheck(ways.localIdentity().self(), Safeguards.ALL);
-        this.decodesFor = ways.localIdentity().cluster();
+        this.check = new EnvelopeCheck(routes.localIdentity().self(), Safeguards.ALL);
+        this.decodesFor = routes.localIdentity().cluster();
         this.decoder = new FrameDecoder(limits, decodesFor, check);
     }
 
     /// Checks and delivers a frame. Never throws, whatever bytes the frame contains.
     public void take(Frame frame) {
-        switch (decoderOfNow().decode(frame)) {
+        switch (currentDecoder().decode(frame)) {
             case FrameDecoder.Decoded decoded -> {
-                ways.statistics().received(frame.length(), decoded.messages().size());
+                routes.statistics().received(frame.length(), decoded.messages().size());
                 forward(decoded);
             }
             case FrameDecoder.Dropped dropped -> {
-                ways.statistics().dropped(dropped.reason());
-                ways.greetings().dropped(dropped.header(), dropped.detail());
+                routes.statistics().dropped(dropped.reason());
+                routes.greetings().dropped(dropped.header(), dropped.detail());
             }
         }
     }
 
     /// Returns the decoder for the node's current cluster. The node may have joined a cluster since the last frame.
-    private FrameDecoder decoderOfNow() {
-        ClusterId cluster = ways.localIdentity().cluster();
+    private FrameDecoder currentDecoder() {
+        ClusterId cluster = routes.localIdentity().cluster();
         if (!cluster.equals(decodesFor)) {
             decodesFor = cluster;
             decoder = new FrameDecoder(limits, cluster, check);
@@ -70,17 +70,17 @@ public final class FrameIntake {
     private void forward(FrameDecoder.Decoded decoded) {
         NodeId sender = decoded.header().sender().node();
         if (!decoded.header().isGreeting()) {
-            ways.greetings().heard(sender);
-        } else if (decoded.messages().size() > 1 && decoded.messages().getLast().message() instanceof LevelTold level) {
+            routes.greetings().heard(sender);
+        } else if (decoded.messages().size() > 1 && decoded.messages().getLast().message() instanceof LevelAnnouncement level) {
             // The sender's feature level is the last message of the frame. Deliver it first, because it decides
             // whether the sender's heartbeat or join request is accepted.
-            ways.greetings().greeted(decoded.header(), level);
+            routes.greetings().greeted(decoded.header(), level);
         }
         for (FramedMessage framed : decoded.messages()) {
             if (MessageKind.of(framed.message()).audience() == Audience.ANYONE) {
-                ways.greetings().greeted(decoded.header(), framed.message());
+                routes.greetings().greeted(decoded.header(), framed.message());
             } else if (framed.timing().remainingMillis() == 0) {
-                ways.statistics().expired();
+                routes.statistics().expired();
             } else {
                 deliver(sender, framed);
             }
@@ -89,7 +89,7 @@ public final class FrameIntake {
     }
 
     private void deliver(NodeId sender, FramedMessage framed) {
-        if (!ways.local().deliver(sender, framed.message(), framed.timing())) {
+        if (!routes.local().deliver(sender, framed.message(), framed.timing())) {
             Message refusal = Overload.refusalOf(framed.message());
             if (refusal != null) {
                 outbox.send(sender, refusal);

@@ -46,10 +46,10 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
     ///
     /// @param local receives each complete message. It also receives the failure reply to a request that never
     ///     reached its destination
-    public record Supplies(
+    public record Dependencies(
             LargeMessages messages, PeerDirectory peers, Outbox outbox, LocalActors local, NodeClock clock) {}
 
-    private final Supplies supplies;
+    private final Dependencies dependencies;
     private final Inbox<Command> inbox;
     private final Ticks<Command> ticks;
     private final TransferOutputs outputs;
@@ -57,57 +57,57 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
 
     /// Returns the sender to which outboxes pass their large messages. If the inbox is full, the message is
     /// dropped, as if the network had lost it.
-    public static LargeMessageSender mailOf(Inbox<Command> inbox) {
+    public static LargeMessageSender senderFor(Inbox<Command> inbox) {
         return (to, message) -> {
             var _ = inbox.offer(new Command.Offer(to, message));
         };
     }
 
-    public static Behavior<Command> create(Supplies supplies, Inbox<Command> inbox) {
+    public static Behavior<Command> create(Dependencies dependencies, Inbox<Command> inbox) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            return new TransferActor(context, supplies, inbox, new Ticks<>(timers, new TickDue(), TICK));
+            return new TransferActor(context, dependencies, inbox, new Ticks<>(timers, new TickDue(), TICK));
         }));
     }
 
     private TransferActor(
-            ActorContext<Command> context, Supplies supplies, Inbox<Command> inbox, Ticks<Command> ticks) {
+            ActorContext<Command> context, Dependencies dependencies, Inbox<Command> inbox, Ticks<Command> ticks) {
         super(context);
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.inbox = inbox;
         this.ticks = ticks;
-        this.outputs = new TransferOutputs(supplies.outbox(), supplies.local());
-        this.now = supplies.clock().now();
+        this.outputs = new TransferOutputs(dependencies.outbox(), dependencies.local());
+        this.now = dependencies.clock().now();
     }
 
     @Override
     public Behavior<Command> onMessage(Command command) {
-        now = supplies.clock().now();
+        now = dependencies.clock().now();
         switch (command) {
             case Command.Drain _ -> inbox.drain(BATCH_MAX, this::step);
             case TickDue _ -> {
-                ticks.came();
-                supplies.messages().tick(now, outputs);
+                ticks.onTick();
+                dependencies.messages().tick(now, outputs);
             }
             case Command.Offer _, Command.TakeChunk _ -> step(command);
         }
-        supplies.outbox().flush();
-        ticks.keep(supplies.messages().hasWork());
+        dependencies.outbox().flush();
+        ticks.keep(dependencies.messages().hasWork());
         return this;
     }
 
     private void step(Command command) {
         switch (command) {
             case Command.Offer(var to, var message) -> offer(to, message);
-            case Command.TakeChunk(var from, var message) -> supplies.messages().on(from, message, now, outputs);
+            case Command.TakeChunk(var from, var message) -> dependencies.messages().on(from, message, now, outputs);
             case Command.Drain _, TickDue _ -> {}
         }
     }
 
     private void offer(NodeId to, FramedMessage message) {
-        PeerDirectory.Entry entry = supplies.peers().find(to);
+        PeerDirectory.Entry entry = dependencies.peers().find(to);
         if (entry != null) {
-            supplies.messages().offer(entry.peer(), message, now, outputs);
+            dependencies.messages().offer(entry.peer(), message, now, outputs);
         }
     }
 }

@@ -42,7 +42,7 @@ final class TransferOutputs implements Outputs<TransferResult> {
     public void answer(long correlation, TransferResult result) {
         switch (result) {
             case TransferResult.Arrived arrived -> arrive(arrived);
-            case TransferResult.GivenUp givenUp -> tellWhoWaits(givenUp);
+            case TransferResult.GivenUp givenUp -> notifySender(givenUp);
         }
     }
 
@@ -64,7 +64,7 @@ final class TransferOutputs implements Outputs<TransferResult> {
 
     /// Sends a failure reply to the local sender of a request, but only if the receiver certainly did not get the
     /// request. Otherwise the sender has to wait for its timeout.
-    private void tellWhoWaits(TransferResult.GivenUp givenUp) {
+    private void notifySender(TransferResult.GivenUp givenUp) {
         Subject subject = givenUp.subject();
         MessageKind kind = MessageKind.ofTag(subject.tag());
         LOG.debug("A large {} for {} was not sent: {}", kind, subject.to(), givenUp.reason());

@@ -27,7 +27,7 @@ public final class Archive implements AutoCloseable {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /// The maximum number of manifests that a new backup reads to find the previous backup of its cluster.
-    private static final int SEARCHED_MAX = 32;
+    private static final int MANIFESTS_SEARCHED_MAX = 32;
 
     private static final Duration PRUNE_WAIT_MAX = Lease.LIFETIME.multipliedBy(2);
     private static final long POLL_MILLIS = 1000;
@@ -102,7 +102,7 @@ public final class Archive implements AutoCloseable {
     void awaitPrunes(Lease lease) throws IOException {
         long deadline = System.nanoTime() + PRUNE_WAIT_MAX.toNanos();
         try {
-            while (lease.sees(Lease.PRUNE)) {
+            while (lease.existsOfKind(Lease.PRUNE)) {
                 if (System.nanoTime() - deadline > 0) {
                     throw new IOException("a prune of " + location() + " is still running; retry when it has ended");
                 }
@@ -177,7 +177,7 @@ public final class Archive implements AutoCloseable {
     /// Returns the newest backup of a cluster whose manifest is intact, or null if none is found.
     @Nullable
     Manifest newestOf(String clusterId) throws IOException {
-        for (String name : names().reversed().stream().limit(SEARCHED_MAX).toList()) {
+        for (String name : names().reversed().stream().limit(MANIFESTS_SEARCHED_MAX).toList()) {
             try {
                 Manifest manifest = manifest(name);
                 if (manifest.clusterId().equals(clusterId)) {

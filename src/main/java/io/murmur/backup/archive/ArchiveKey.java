@@ -31,15 +31,15 @@ final class ArchiveKey {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
 
-    private final SecretKey contents;
-    private final SecretKey names;
-    private final String check;
+    private final SecretKey contentKey;
+    private final SecretKey nameKey;
+    private final String checkValue;
     private final SecureRandom random = new SecureRandom();
 
     private ArchiveKey(byte[] secret) {
-        this.contents = new SecretKeySpec(derive(secret, "contents"), "AES");
-        this.names = new SecretKeySpec(derive(secret, "names"), "HmacSHA256");
-        this.check = HexFormat.of().formatHex(derive(secret, "check"));
+        this.contentKey = new SecretKeySpec(derive(secret, "contents"), "AES");
+        this.nameKey = new SecretKeySpec(derive(secret, "names"), "HmacSHA256");
+        this.checkValue = HexFormat.of().formatHex(derive(secret, "check"));
     }
 
     /// Reads a key file. Trailing line breaks are ignored, because editors add and remove them.
@@ -88,15 +88,15 @@ final class ArchiveKey {
 
     /// Returns a value that identifies the key without revealing it. The archive stores this value to distinguish a
     /// wrong key from a damaged file.
-    String check() {
-        return check;
+    String checkValue() {
+        return checkValue;
     }
 
     /// Returns the keyed hash that names a chunk. With an unkeyed hash, an attacker could use the name to confirm a
     /// guess of the content.
     byte[] hash(byte[] content) throws GeneralSecurityException {
         Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(names);
+        mac.init(nameKey);
         return mac.doFinal(content);
     }
 
@@ -130,7 +130,7 @@ final class ArchiveKey {
 
     private Cipher cipher(int mode, String name, byte[] sealed) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, contents, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, sealed, 0, NONCE_BYTES));
+        cipher.init(mode, contentKey, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, sealed, 0, NONCE_BYTES));
         cipher.updateAAD(name.getBytes(StandardCharsets.UTF_8));
         return cipher;
     }

@@ -27,7 +27,7 @@ public final class BackupWriter implements AutoCloseable {
     /// The name of the file that holds the saved progress, in the format of a manifest.
     static final String UNFINISHED = "unfinished";
 
-    private static final Duration NOTE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration PROGRESS_SAVE_INTERVAL = Duration.ofSeconds(10);
 
     /// A backup rewrites one out of this many parts in full. Taking turns limits the number of layers without
     /// making any single backup large.
@@ -36,7 +36,7 @@ public final class BackupWriter implements AutoCloseable {
     /// A part with at most this many layers skips its turn in the [#REWRITE_CYCLE].
     private static final int LAYERS_ALWAYS_KEPT = 2;
 
-    private record Place(String namespace, int partition) {}
+    private record PartId(String namespace, int partition) {}
 
     private final Archive archive;
     private final SealedFiles files;
@@ -44,11 +44,11 @@ public final class BackupWriter implements AutoCloseable {
     private final String clusterId;
     private final long sequence;
     private final Uploads uploads;
-    private final Map<Place, Manifest.Part> earlier = new LinkedHashMap<>();
-    private final Map<Place, Manifest.Part> finished = new LinkedHashMap<>();
-    private final Set<Place> begun = new HashSet<>();
+    private final Map<PartId, Manifest.Part> previousParts = new LinkedHashMap<>();
+    private final Map<PartId, Manifest.Part> finishedParts = new LinkedHashMap<>();
+    private final Set<PartId> startedParts = new HashSet<>();
     private @Nullable Part open;
-    private long notedNanos = System.nanoTime();
+    private long progressSavedNanos = System.nanoTime();
     private boolean isCommitted;
 
     BackupWriter(Archive archive, SealedFiles files, Lease lease, String clusterId) throws IOException {
@@ -59,14 +59,14 @@ public final class BackupWriter implements AutoCloseable {
         this.uploads = new Uploads(files);
         Manifest previous = archive.newestOf(clusterId);
         this.sequence = previous == null ? 1 : previous.sequence() + 1;
-        Stream.of(previous, unfinished())
+        Stream.of(previous, readSavedProgress())
                 .filter(Objects::nonNull)
                 .filter(manifest -> manifest.clusterId().equals(clusterId))
                 .flatMap(manifest -> manifest.parts().stream())
-                .forEach(part -> earlier.put(new Place(part.namespace(), part.partition()), part));
+                .forEach(part -> previousParts.put(new PartId(part.namespace(), part.partition()), part));
     }
 
-    private @Nullable Manifest unfinished() throws IOException {
+    private @Nullable Manifest readSavedProgress() throws IOException {
         try {
             return ManifestFormat.read(files, UNFINISHED);
         } catch (DamagedFile missingOrDamaged) {
@@ -77,12 +77,12 @@ public final class BackupWriter implements AutoCloseable {
     /// Writes the keys of one partition of a namespace.
     public final class Part {
 
-        private final Place place;
+        private final PartId partId;
         private final PartWriter writer;
 
-        private Part(Place place) {
-            this.place = place;
-            this.writer = new PartWriter(files, uploads, layersBelow(place));
+        private Part(PartId partId) {
+            this.partId = partId;
+            this.writer = new PartWriter(files, uploads, layersBelow(partId));
         }
 
         /// Adds a key. Keys must be added in strictly ascending order.
@@ -93,43 +93,43 @@ public final class BackupWriter implements AutoCloseable {
             open = null;
             writer.add(key);
             open = this;
-            noteProgressIfDue();
+            saveProgressIfDue();
         }
 
         public void finish() throws IOException {
             checkOpen();
             open = null;
-            finished.put(place, writer.finish(place.namespace(), place.partition()));
-            noteProgressIfDue();
+            finishedParts.put(partId, writer.finish(partId.namespace(), partId.partition()));
+            saveProgressIfDue();
         }
 
         private void checkOpen() {
             if (!equals(open)) {
-                throw new IllegalStateException(place + " is finished, or another part has begun");
+                throw new IllegalStateException(partId + " is finished, or another part has begun");
             }
         }
     }
 
     /// Starts a part. This discards any unfinished part, and any earlier attempt to write the same partition.
     public Part part(String namespace, int partition) {
-        Place place = new Place(namespace, partition);
-        begun.add(place);
-        finished.remove(place);
-        open = new Part(place);
+        PartId partId = new PartId(namespace, partition);
+        startedParts.add(partId);
+        finishedParts.remove(partId);
+        open = new Part(partId);
         return open;
     }
 
     /// Returns the existing layers on which to write the differences, or an empty list if the part should be
     /// rewritten in full.
-    private List<Manifest.Layer> layersBelow(Place place) {
-        Manifest.Part part = earlier.get(place);
+    private List<Manifest.Layer> layersBelow(PartId partId) {
+        Manifest.Part part = previousParts.get(partId);
         if (part == null) {
             return List.of();
         }
         List<Manifest.Layer> layers = part.layers();
         long currentBytes = part.bytes() + part.keys() * LayerEntry.OVERHEAD_BYTES;
         long outdatedBytes = layers.stream().mapToLong(Manifest.Layer::bytes).sum() - currentBytes;
-        boolean isDue = layers.size() > LAYERS_ALWAYS_KEPT && (sequence + place.partition()) % REWRITE_CYCLE == 0;
+        boolean isDue = layers.size() > LAYERS_ALWAYS_KEPT && (sequence + partId.partition()) % REWRITE_CYCLE == 0;
         // Interrupted backups add layers without advancing the sequence.
         boolean isDeep = layers.size() > LAYERS_ALWAYS_KEPT + REWRITE_CYCLE;
         return isDue || isDeep || outdatedBytes > currentBytes / 2 ? List.of() : layers;
@@ -142,7 +142,7 @@ public final class BackupWriter implements AutoCloseable {
 
     /// Completes the backup by writing its manifest. Every part that was started must be finished.
     public Manifest commit(ClusterState state) throws IOException {
-        if (isCommitted || !finished.keySet().containsAll(begun)) {
+        if (isCommitted || !finishedParts.keySet().containsAll(startedParts)) {
             throw new IllegalStateException("the backup is complete already, or has an unfinished part");
         }
         uploads.awaitAll();
@@ -175,32 +175,32 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     private Manifest manifest(String name, ClusterState state, long uploadedBytes) {
-        return new Manifest(name, clusterId, sequence, state, uploadedBytes, withKeys(finished));
+        return new Manifest(name, clusterId, sequence, state, uploadedBytes, withKeys(finishedParts));
     }
 
-    private static List<Manifest.Part> withKeys(Map<Place, Manifest.Part> parts) {
+    private static List<Manifest.Part> withKeys(Map<PartId, Manifest.Part> parts) {
         return parts.values().stream().filter(part -> !part.layers().isEmpty()).toList();
     }
 
-    private void noteProgressIfDue() throws IOException {
-        if (System.nanoTime() - notedNanos > NOTE_INTERVAL.toNanos()) {
-            noteProgress();
+    private void saveProgressIfDue() throws IOException {
+        if (System.nanoTime() - progressSavedNanos > PROGRESS_SAVE_INTERVAL.toNanos()) {
+            saveProgress();
         }
     }
 
-    private void noteProgress() throws IOException {
-        Map<Place, Manifest.Part> parts = new LinkedHashMap<>(earlier);
-        parts.putAll(finished);
+    private void saveProgress() throws IOException {
+        Map<PartId, Manifest.Part> parts = new LinkedHashMap<>(previousParts);
+        parts.putAll(finishedParts);
         if (open != null) {
-            Manifest.Part partial = open.writer.soFar(open.place.namespace(), open.place.partition());
-            parts.put(open.place, partial);
+            Manifest.Part partial = open.writer.soFar(open.partId.namespace(), open.partId.partition());
+            parts.put(open.partId, partial);
         }
         uploads.awaitAll();
         ClusterState none = new ClusterState(Instant.EPOCH, List.of(), List.of(), List.of(), Map.of());
         files.write(
                 UNFINISHED,
                 ManifestFormat.encode(new Manifest(UNFINISHED, clusterId, sequence, none, 0, withKeys(parts))));
-        notedNanos = System.nanoTime();
+        progressSavedNanos = System.nanoTime();
     }
 
     /// Releases the lease. If the backup was not committed, this method first saves the progress for the next
@@ -209,7 +209,7 @@ public final class BackupWriter implements AutoCloseable {
     public void close() {
         try (lease) {
             if (!isCommitted) {
-                noteProgress();
+                saveProgress();
             }
         } catch (IOException failure) {
             // The backup has already failed. Without the saved progress, the next backup merely uploads more.

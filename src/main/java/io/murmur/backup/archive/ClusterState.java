@@ -21,11 +21,11 @@ public record ClusterState(
 
     /// A namespace of the cluster that was backed up.
     ///
-    /// @param planWords the arguments of `bin/murmur plan namespace` that create the namespace
-    public record Namespace(String name, String protocol, List<String> planWords) {
+    /// @param planArguments the arguments of `bin/murmur plan namespace` that create the namespace
+    public record Namespace(String name, String protocol, List<String> planArguments) {
 
         public Namespace {
-            planWords = List.copyOf(planWords);
+            planArguments = List.copyOf(planArguments);
         }
     }
 

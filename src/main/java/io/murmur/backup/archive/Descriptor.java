@@ -20,7 +20,7 @@ final class Descriptor {
 
     /// The format version of an archive in which a backup has fences. Earlier releases reject this version, which
     /// keeps them from restoring such a backup without its fences.
-    private static final int WITH_FENCES = 2;
+    private static final int FORMAT_WITH_FENCES = 2;
 
     private Descriptor() {}
 
@@ -28,11 +28,11 @@ final class Descriptor {
         store.write(NAME, contentOf(key, SealedFiles.FORMAT));
     }
 
-    /// Raises the format version to [#WITH_FENCES]. Must be called before the manifest of a backup with fences is
-    /// written.
+    /// Raises the format version to [#FORMAT_WITH_FENCES]. Must be called before the manifest of a backup with fences
+    /// is written.
     static void allowFences(Store store, @Nullable ArchiveKey key) throws IOException {
-        if (!Arrays.equals(store.read(NAME), contentOf(key, WITH_FENCES))) {
-            store.write(NAME, contentOf(key, WITH_FENCES));
+        if (!Arrays.equals(store.read(NAME), contentOf(key, FORMAT_WITH_FENCES))) {
+            store.write(NAME, contentOf(key, FORMAT_WITH_FENCES));
         }
     }
 
@@ -54,9 +54,9 @@ final class Descriptor {
             throw new DamagedFile(store.locate(NAME), "is not a file of a Murmur backup");
         }
         int format = Integer.parseInt(text.group(1));
-        if (format != SealedFiles.FORMAT && format != WITH_FENCES) {
+        if (format != SealedFiles.FORMAT && format != FORMAT_WITH_FENCES) {
             throw new IOException(store.locate("") + " has backup format " + format
-                    + ", but this version reads only formats up to " + WITH_FENCES + "; use a newer version of Murmur");
+                    + ", but this version reads only formats up to " + FORMAT_WITH_FENCES + "; use a newer version of Murmur");
         }
         String found = text.group(2);
         if (found.equals(encryption(key))) {
@@ -74,6 +74,6 @@ final class Descriptor {
     }
 
     private static String encryption(@Nullable ArchiveKey key) {
-        return key == null ? PLAIN : ENCRYPTED + key.check() + "\n";
+        return key == null ? PLAIN : ENCRYPTED + key.checkValue() + "\n";
     }
 }

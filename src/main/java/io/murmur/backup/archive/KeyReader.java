@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// small part would otherwise wait for a round trip to the target.
 public final class KeyReader {
 
-    private static final int OPEN_MAX = 4;
+    private static final int OPEN_PARTS_MAX = 4;
 
     private final SealedFiles files;
     private final String manifestFile;
     private final List<Manifest.Part> parts;
-    private final Deque<PartReader> open = new ArrayDeque<>();
-    private int finished;
-    private long keysOfPart;
+    private final Deque<PartReader> openParts = new ArrayDeque<>();
+    private int finishedParts;
+    private long keysReadFromPart;
 
     KeyReader(SealedFiles files, String manifestFile, List<Manifest.Part> parts) {
         this.files = files;
@@ -30,20 +30,20 @@ public final class KeyReader {
     ///
     /// @throws DamagedFile if a chunk is missing or damaged
     public @Nullable DumpedKey next() throws IOException {
-        while (finished < parts.size()) {
-            while (open.size() < Math.min(OPEN_MAX, parts.size() - finished)) {
-                open.add(new PartReader(files, parts.get(finished + open.size()).layers()));
+        while (finishedParts < parts.size()) {
+            while (openParts.size() < Math.min(OPEN_PARTS_MAX, parts.size() - finishedParts)) {
+                openParts.add(new PartReader(files, parts.get(finishedParts + openParts.size()).layers()));
             }
-            DumpedKey key = open.getFirst().next();
+            DumpedKey key = openParts.getFirst().next();
             if (key != null) {
-                keysOfPart++;
+                keysReadFromPart++;
                 return key;
-            } else if (keysOfPart != parts.get(finished).keys()) {
+            } else if (keysReadFromPart != parts.get(finishedParts).keys()) {
                 throw files.damaged(manifestFile, "has a key count that does not match its chunks");
             }
-            open.removeFirst();
-            finished++;
-            keysOfPart = 0;
+            openParts.removeFirst();
+            finishedParts++;
+            keysReadFromPart = 0;
         }
         return null;
     }

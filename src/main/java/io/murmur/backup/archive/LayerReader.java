@@ -14,16 +14,16 @@ final class LayerReader {
 
     private final SealedFiles files;
     private final List<String> chunks;
-    private final DataInputStream entries = new DataInputStream(new Joiner());
+    private final DataInputStream entries = new DataInputStream(new ChunkInputStream());
     private ByteBuffer chunk = ByteBuffer.allocate(0);
-    private int opened;
-    private @Nullable Transfer<byte[]> ahead;
+    private int openedChunks;
+    private @Nullable Transfer<byte[]> nextChunk;
     private @Nullable LayerEntry current;
 
     LayerReader(SealedFiles files, Manifest.Layer layer) {
         this.files = files;
         this.chunks = layer.chunks();
-        this.ahead = fetch(0);
+        this.nextChunk = fetch(0);
     }
 
     /// Returns the current entry. Returns null before the first call of [#advance], and after the last entry.
@@ -45,7 +45,7 @@ final class LayerReader {
     }
 
     private DamagedFile damaged(String problem) {
-        return files.damaged(SealedFiles.chunkFile(chunks.get(opened - 1)), problem);
+        return files.damaged(SealedFiles.chunkFile(chunks.get(openedChunks - 1)), problem);
     }
 
     private @Nullable Transfer<byte[]> fetch(int index) {
@@ -53,15 +53,15 @@ final class LayerReader {
     }
 
     private boolean hasBytes() throws IOException {
-        while (!chunk.hasRemaining() && ahead != null) {
-            chunk = ByteBuffer.wrap(ahead.await());
-            ahead = fetch(++opened);
+        while (!chunk.hasRemaining() && nextChunk != null) {
+            chunk = ByteBuffer.wrap(nextChunk.await());
+            nextChunk = fetch(++openedChunks);
         }
         return chunk.hasRemaining();
     }
 
     /// Presents the chunks of the layer as one stream, because an entry can span chunks.
-    private final class Joiner extends InputStream {
+    private final class ChunkInputStream extends InputStream {
 
         @Override
         public int read() throws IOException {

@@ -17,7 +17,7 @@ final class LayerWriter {
     private final Uploads uploads;
     private final List<String> chunks = new ArrayList<>();
     private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
-    private final DataOutputStream entries = new DataOutputStream(new Cutter());
+    private final DataOutputStream entries = new DataOutputStream(new ChunkOutputStream());
     private long bytes;
 
     LayerWriter(Uploads uploads) {
@@ -32,7 +32,7 @@ final class LayerWriter {
     /// far. If no entry was added, returns only `below`.
     List<Manifest.Layer> flushOnto(List<Manifest.Layer> below) throws IOException {
         if (chunk.size() > 0) {
-            cut();
+            uploadChunk();
         }
         return chunks.isEmpty()
                 ? below
@@ -40,14 +40,14 @@ final class LayerWriter {
                         .toList();
     }
 
-    private void cut() throws IOException {
+    private void uploadChunk() throws IOException {
         chunks.add(uploads.add(chunk.toByteArray()));
         bytes += chunk.size();
         chunk.reset();
     }
 
     /// Collects bytes in the current chunk, and uploads the chunk whenever it is full.
-    private final class Cutter extends OutputStream {
+    private final class ChunkOutputStream extends OutputStream {
 
         @Override
         public void write(int value) throws IOException {
@@ -61,7 +61,7 @@ final class LayerWriter {
                 chunk.write(source, offset + done, piece);
                 done += piece;
                 if (chunk.size() == CHUNK_BYTES) {
-                    cut();
+                    uploadChunk();
                 }
             }
         }

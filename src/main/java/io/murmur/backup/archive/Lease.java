@@ -30,7 +30,7 @@ final class Lease implements AutoCloseable {
     static final Duration LIFETIME = Duration.ofMinutes(5);
 
     private static final String DIRECTORY = "running/";
-    private static final Duration RENEWAL = Duration.ofSeconds(30);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -42,10 +42,10 @@ final class Lease implements AutoCloseable {
     private final Store store;
     private final String name;
     private final Thread renewer;
-    private final Thread shutdownHook = new Thread(this::releaseInTime, "backup-lease-release");
-    private final ReadWriteLock use = new ReentrantReadWriteLock();
+    private final Thread shutdownHook = new Thread(this::releaseWithTimeout, "backup-lease-release");
+    private final ReadWriteLock releaseLock = new ReentrantReadWriteLock();
     private boolean isReleased;
-    private volatile Instant renewed = Instant.now();
+    private volatile Instant renewedAt = Instant.now();
 
     /// Acquires a lease.
     ///
@@ -67,14 +67,14 @@ final class Lease implements AutoCloseable {
     /// Runs `requests`, and delays any release of the lease until they have completed. Fails if the lease is
     /// already released.
     void whileHeld(Requests requests) throws IOException {
-        use.readLock().lock();
+        releaseLock.readLock().lock();
         try {
             if (isReleased) {
                 throw new InterruptedIOException("the command was interrupted; run it again");
             }
             requests.run();
         } finally {
-            use.readLock().unlock();
+            releaseLock.readLock().unlock();
         }
     }
 
@@ -86,7 +86,7 @@ final class Lease implements AutoCloseable {
     private void renewUntilClosed() {
         try {
             while (true) {
-                Pause.millis(RENEWAL.toMillis());
+                Pause.millis(RENEWAL_INTERVAL.toMillis());
                 renew();
             }
         } catch (InterruptedException closed) {
@@ -99,7 +99,7 @@ final class Lease implements AutoCloseable {
         try {
             write();
             if (isUnbroken()) {
-                renewed = began;
+                renewedAt = began;
             }
         } catch (IOException failure) {
             // The next renewal may succeed. If all renewals fail, `isUnbroken` starts to return false.
@@ -109,11 +109,11 @@ final class Lease implements AutoCloseable {
     /// Returns whether the lease was always renewed in time, so that no other process can have considered it
     /// expired. The check includes a margin for a slow request.
     boolean isUnbroken() {
-        return Instant.now().isBefore(renewed.plus(LIFETIME.dividedBy(2)));
+        return Instant.now().isBefore(renewedAt.plus(LIFETIME.dividedBy(2)));
     }
 
     /// Returns whether any process holds an unexpired lease of the given kind.
-    boolean sees(String kind) throws IOException {
+    boolean existsOfKind(String kind) throws IOException {
         return leases(false).stream().anyMatch(other -> other.startsWith(kind));
     }
 
@@ -126,7 +126,7 @@ final class Lease implements AutoCloseable {
     /// Returns the names of either the expired or the unexpired leases. The modification time of this process's own
     /// lease serves as the store's current time.
     private List<String> leases(boolean expired) throws IOException {
-        List<Store.Listed> all = new ArrayList<>();
+        List<Store.FileInfo> all = new ArrayList<>();
         whileHeld(() -> store.list(DIRECTORY, all::add));
         Instant oldest = all.stream()
                 .filter(file -> file.name().equals(name))
@@ -137,7 +137,7 @@ final class Lease implements AutoCloseable {
                 .minus(LIFETIME);
         return all.stream()
                 .filter(file -> (file.modified().isBefore(oldest) || LeaseHolder.hasEnded(file.name())) == expired)
-                .map(Store.Listed::name)
+                .map(Store.FileInfo::name)
                 .toList();
     }
 
@@ -156,7 +156,7 @@ final class Lease implements AutoCloseable {
     }
 
     /// Releases the lease with a timeout, so that an unresponsive store cannot keep the process from exiting.
-    private void releaseInTime() {
+    private void releaseWithTimeout() {
         try {
             Thread.startVirtualThread(this::release).join(RELEASE_TIMEOUT);
         } catch (InterruptedException interrupted) {
@@ -165,7 +165,7 @@ final class Lease implements AutoCloseable {
     }
 
     private void release() {
-        use.writeLock().lock();
+        releaseLock.writeLock().lock();
         try {
             if (!isReleased) {
                 isReleased = true;
@@ -175,7 +175,7 @@ final class Lease implements AutoCloseable {
         } catch (IOException failure) {
             // The lease will expire even though its file remains.
         } finally {
-            use.writeLock().unlock();
+            releaseLock.writeLock().unlock();
         }
     }
 }

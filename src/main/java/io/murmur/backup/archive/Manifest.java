@@ -15,7 +15,7 @@ public record Manifest(
 
     /// The suffix that marks parts with fences. It cannot clash with a namespace, because namespace names contain
     /// no colon.
-    private static final String FENCES = ":fences";
+    private static final String FENCES_SUFFIX = ":fences";
 
     /// The keys of one partition of a namespace, or the [fences][Manifest#fencesOf] of that partition.
     ///
@@ -33,7 +33,7 @@ public record Manifest(
         }
 
         boolean hasFences() {
-            return namespace.endsWith(FENCES);
+            return namespace.endsWith(FENCES_SUFFIX);
         }
     }
 
@@ -59,7 +59,7 @@ public record Manifest(
 
     /// Returns the name under which the fences of a namespace are stored, in place of the namespace's name.
     public static String fencesOf(String namespace) {
-        return namespace + FENCES;
+        return namespace + FENCES_SUFFIX;
     }
 
     public long keys() {

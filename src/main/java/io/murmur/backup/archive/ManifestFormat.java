@@ -53,7 +53,7 @@ final class ManifestFormat {
         list(out, state.namespaces(), namespace -> {
             text(out, namespace.name());
             text(out, namespace.protocol());
-            list(out, namespace.planWords(), word -> text(out, word));
+            list(out, namespace.planArguments(), word -> text(out, word));
         });
         list(out, state.users(), user -> text(out, user));
         list(out, state.scripts(), script -> text(out, script));

@@ -17,13 +17,13 @@ final class PartReader {
     private final List<LayerReader> layers;
 
     /// The layers whose current entry has been consumed. The next call advances them.
-    private final List<LayerReader> used;
+    private final List<LayerReader> consumed;
 
     PartReader(SealedFiles files, List<Manifest.Layer> layers) {
         this.layers = layers.reversed().stream()
                 .map(layer -> new LayerReader(files, layer))
                 .toList();
-        this.used = new ArrayList<>(this.layers);
+        this.consumed = new ArrayList<>(this.layers);
     }
 
     /// Returns the next key, or null after the last key.
@@ -39,10 +39,10 @@ final class PartReader {
     }
 
     private @Nullable LayerEntry nextEntry() throws IOException {
-        for (LayerReader layer : used) {
+        for (LayerReader layer : consumed) {
             layer.advance();
         }
-        used.clear();
+        consumed.clear();
         LayerEntry lowest = null;
         for (LayerReader layer : layers) {
             LayerEntry entry = layer.current();
@@ -52,10 +52,10 @@ final class PartReader {
             int order = lowest == null ? -1 : entry.key().compareTo(lowest.key());
             if (order < 0) {
                 lowest = entry;
-                used.clear();
+                consumed.clear();
             }
             if (order <= 0) {
-                used.add(layer);
+                consumed.add(layer);
             }
         }
         return lowest;

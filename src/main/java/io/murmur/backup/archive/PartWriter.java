@@ -17,36 +17,36 @@ final class PartWriter {
 
     private final SealedFiles files;
     private final Uploads uploads;
-    private List<Manifest.Layer> below;
-    private PartReader earlier;
+    private List<Manifest.Layer> baseLayers;
+    private PartReader previousKeys;
     private LayerWriter layer;
 
-    /// A key of the previous backup that was read but not yet compared, because it is greater than [#last].
-    private @Nullable DumpedKey ahead;
+    /// A key of the previous backup that was read but not yet compared, because it is greater than [#lastKey].
+    private @Nullable DumpedKey lookahead;
 
-    private @Nullable Key last;
+    private @Nullable Key lastKey;
     private long keys;
     private long bytes;
 
-    /// @param below the layers of the previous backup; empty to write all keys
-    PartWriter(SealedFiles files, Uploads uploads, List<Manifest.Layer> below) {
+    /// @param baseLayers the layers of the previous backup; empty to write all keys
+    PartWriter(SealedFiles files, Uploads uploads, List<Manifest.Layer> baseLayers) {
         this.files = files;
         this.uploads = uploads;
-        this.below = below;
-        this.earlier = new PartReader(files, below);
+        this.baseLayers = baseLayers;
+        this.previousKeys = new PartReader(files, baseLayers);
         this.layer = new LayerWriter(uploads);
     }
 
     /// Adds a key. Keys must be added in strictly ascending order.
     void add(DumpedKey dumped) throws IOException {
         Key key = dumped.key();
-        if (last != null && last.compareTo(key) >= 0) {
-            throw new IllegalArgumentException("the keys of a part must ascend, but " + key + " follows " + last);
+        if (lastKey != null && lastKey.compareTo(key) >= 0) {
+            throw new IllegalArgumentException("the keys of a part must ascend, but " + key + " follows " + lastKey);
         }
         if (!dumped.equals(skipTo(key))) {
             layer.add(new LayerEntry(key, dumped));
         }
-        last = key;
+        lastKey = key;
         keys++;
         bytes += key.length() + dumped.payload().length();
         for (Value sibling : dumped.siblings()) {
@@ -57,7 +57,7 @@ final class PartWriter {
     /// Returns a part with the keys added so far, followed by the remaining keys of the previous backup. The result
     /// must not be restored. It serves only as the base for the next attempt after an interruption.
     Manifest.Part soFar(String namespace, int partition) throws IOException {
-        List<Manifest.Layer> layers = layer.flushOnto(below);
+        List<Manifest.Layer> layers = layer.flushOnto(baseLayers);
         // Report all stored bytes as current data, so that the next attempt does not discard these layers as
         // outdated.
         return new Manifest.Part(
@@ -73,20 +73,20 @@ final class PartWriter {
             return new Manifest.Part(namespace, partition, 0, 0, List.of());
         }
         skipTo(null);
-        return new Manifest.Part(namespace, partition, keys, bytes, layer.flushOnto(below));
+        return new Manifest.Part(namespace, partition, keys, bytes, layer.flushOnto(baseLayers));
     }
 
     /// Writes a deletion for each previous key that sorts before `key`, or for all remaining previous keys if `key`
     /// is null. Returns the previous content of `key`, or null if there is none.
     private @Nullable DumpedKey skipTo(@Nullable Key key) throws IOException {
         try {
-            DumpedKey next = ahead == null ? earlier.next() : ahead;
+            DumpedKey next = lookahead == null ? previousKeys.next() : lookahead;
             while (next != null && (key == null || next.key().compareTo(key) < 0)) {
                 layer.add(new LayerEntry(next.key(), null));
-                next = earlier.next();
+                next = previousKeys.next();
             }
             boolean isSameKey = next != null && key != null && next.key().equals(key);
-            ahead = isSameKey ? null : next;
+            lookahead = isSameKey ? null : next;
             return isSameKey ? next : null;
         } catch (DamagedFile damaged) {
             rewriteInFull();
@@ -97,11 +97,11 @@ final class PartWriter {
     /// Drops the previous backup's layers, and copies the keys added so far into a new base layer. The chunks that
     /// hold these keys were already read successfully.
     private void rewriteInFull() throws IOException {
-        List<Manifest.Layer> soFar = layer.flushOnto(below);
+        List<Manifest.Layer> soFar = layer.flushOnto(baseLayers);
         uploads.awaitAll();
-        below = List.of();
-        earlier = new PartReader(files, below);
-        ahead = null;
+        baseLayers = List.of();
+        previousKeys = new PartReader(files, baseLayers);
+        lookahead = null;
         layer = new LayerWriter(uploads);
         PartReader added = new PartReader(files, soFar);
         for (long copied = 0; copied < keys; copied++) {

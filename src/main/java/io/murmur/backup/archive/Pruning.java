@@ -44,7 +44,7 @@ public final class Pruning {
     Result run(int keep) throws IOException {
         // Check the leases before listing the backups. In the opposite order, a backup could complete between the two
         // steps, and neither step would see it.
-        boolean isBackupRunning = lease.sees(Lease.BACKUP);
+        boolean isBackupRunning = lease.existsOfKind(Lease.BACKUP);
         List<String> names = archive.names();
         List<String> old = new ArrayList<>();
         Set<String> needed = new HashSet<>();
@@ -55,15 +55,15 @@ public final class Pruning {
         Set<String> prunedClusters = new HashSet<>();
         for (String name : names.reversed()) {
             Manifest manifest = manifest(name);
-            boolean stays = manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
-            if (seenByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !stays) {
+            boolean isNewestWithKeys = manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
+            if (seenByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !isNewestWithKeys) {
                 old.addFirst(name);
                 prunedClusters.add(manifest.clusterId());
             } else {
                 manifest.files().forEach(needed::add);
             }
         }
-        List<Store.Listed> unused = chunksBut(needed);
+        List<Store.FileInfo> unused = findUnusedChunks(needed);
         newestWithKeys.keySet().retainAll(prunedClusters);
         for (Manifest newest : newestWithKeys.values()) {
             requireIntact(newest);
@@ -73,8 +73,8 @@ public final class Pruning {
         if (isBackupRunning) {
             return new Result(old, names.size() - old.size(), 0, true);
         }
-        delete(unused.stream().map(Store.Listed::name).toList());
-        long freedBytes = unused.stream().mapToLong(Store.Listed::bytes).sum();
+        delete(unused.stream().map(Store.FileInfo::name).toList());
+        long freedBytes = unused.stream().mapToLong(Store.FileInfo::bytes).sum();
         return new Result(old, names.size() - old.size(), freedBytes, false);
     }
 
@@ -100,8 +100,8 @@ public final class Pruning {
 
     /// Returns the chunk files that are not in `needed`. Fails if a needed chunk is missing, because an older
     /// backup may then be the last intact one.
-    private List<Store.Listed> chunksBut(Set<String> needed) throws IOException {
-        List<Store.Listed> unused = new ArrayList<>();
+    private List<Store.FileInfo> findUnusedChunks(Set<String> needed) throws IOException {
+        List<Store.FileInfo> unused = new ArrayList<>();
         Set<String> missing = new HashSet<>(needed);
         store.list(SealedFiles.CHUNKS, file -> {
             missing.remove(file.name());

@@ -29,11 +29,11 @@ record BackupCalls(TargetSession session) {
         } else if (failure.code().equals(CutStep.LOST)) {
             throw new CutLost();
         }
-        boolean isOld =
-                failure.code().equals("NOTSUPPORTED") || failure.sentence().startsWith("unknown command");
+        boolean isOldVersion =
+                failure.code().equals("NOTSUPPORTED") || failure.message().startsWith("unknown command");
         throw new CommandFailed(
                 ExitCode.FAILURE,
-                isOld
+                isOldVersion
                         ? "a node runs a version without online backups; upgrade all nodes first"
                         : "the cluster cannot be read: " + failure.text());
     }

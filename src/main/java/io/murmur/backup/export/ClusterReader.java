@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 /// [CutReader] reads `raft` namespaces, and [PagedReader] reads all other namespaces. Not thread-safe.
 public final class ClusterReader implements AutoCloseable {
 
-    private static final int CUTS_MAX = 10;
+    private static final int CUT_ATTEMPTS_MAX = 10;
     private static final long PAUSE_MILLIS_PER_CUT = 1_000;
 
     private final TargetCluster cluster;
     private final TargetSession session;
     private final BackupCalls calls;
-    private final Pace pace;
+    private final ReadThrottle throttle;
     private final Layout layout;
     private final Map<String, Long> tokens = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
@@ -38,11 +38,11 @@ public final class ClusterReader implements AutoCloseable {
     /// The reader for fences; null if only keys are read.
     private @Nullable FenceReader fences;
 
-    public ClusterReader(TargetCluster cluster, Pace pace) throws CommandFailed, InterruptedException {
+    public ClusterReader(TargetCluster cluster, ReadThrottle throttle) throws CommandFailed, InterruptedException {
         this.cluster = cluster;
         this.session = cluster.session();
         this.calls = new BackupCalls(session);
-        this.pace = pace;
+        this.throttle = throttle;
         this.layout = Layout.of(calls.send("LAYOUT"));
     }
 
@@ -65,7 +65,7 @@ public final class ClusterReader implements AutoCloseable {
     /// discard the earlier attempt when a part is started again.
     public void read(KeySink sink, KeySink fenceSink) throws IOException, CommandFailed, InterruptedException {
         if (layout.hasFenceBackups()) {
-            fences = new FenceReader(calls, pace, fenceSink);
+            fences = new FenceReader(calls, throttle, fenceSink);
         } else if (layout.namespaces().stream()
                 .anyMatch(space -> !space.groups().isEmpty())) {
             warnings.add("This backup has no fences, because a member of the cluster runs an earlier release.");
@@ -77,13 +77,13 @@ public final class ClusterReader implements AutoCloseable {
     public void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
         // Drain all namespaces before reading any. Otherwise a coordinator that fails during the backup could block
         // it with a transaction that started later.
-        for (Layout.Space space : layout.namespaces()) {
+        for (Layout.Namespace space : layout.namespaces()) {
             if (space.isRaft()) {
-                new CutReader(calls, space, space.groups(), pace).drain();
+                new CutReader(calls, space, space.groups(), throttle).drain();
             }
         }
         IncompleteKeyDetector detector = new IncompleteKeyDetector(sink);
-        for (Layout.Space space : layout.namespaces()) {
+        for (Layout.Namespace space : layout.namespaces()) {
             if (space.isRaft()) {
                 readRaft(space, detector);
             } else {
@@ -106,7 +106,7 @@ public final class ClusterReader implements AutoCloseable {
     /// then exceed all counters in the backup. After a restore into a cluster whose clock is behind, such fences
     /// would lock out every client.
     private void updateTokens(FenceReader reader) throws IOException, CommandFailed, InterruptedException {
-        for (Layout.Space space : layout.namespaces()) {
+        for (Layout.Namespace space : layout.namespaces()) {
             if (!space.groups().isEmpty()
                     && tokens.values().stream().allMatch(token -> token < reader.highestFence())) {
                 tokens.merge(space.name(), reader.lastToken(space), Math::max);
@@ -114,8 +114,8 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
-    private void readPaged(Layout.Space space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        PagedReader reader = new PagedReader(calls, layout, space, pace);
+    private void readPaged(Layout.Namespace space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        PagedReader reader = new PagedReader(calls, layout, space, throttle);
         reader.read(sink);
         if (fences != null && !space.groups().isEmpty()) {
             tokens.put(space.name(), fences.readPaxos(space));
@@ -128,7 +128,7 @@ public final class ClusterReader implements AutoCloseable {
 
     /// Reads a `raft` namespace. If it has no transactions across groups, each group gets its own cut, so that a
     /// change of leader causes only that group to be read again.
-    private void readRaft(Layout.Space space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+    private void readRaft(Layout.Namespace space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
         List<List<Long>> cuts = space.setting("commit").equals(CommitProtocol.OFF.word())
                 ? space.groups().stream().map(List::of).toList()
                 : List.of(space.groups());
@@ -139,12 +139,12 @@ public final class ClusterReader implements AutoCloseable {
 
     /// Reads a consistent cut of the groups, and starts over if the cut is lost. Returns the last fencing token
     /// that the groups have issued.
-    private long readCut(Layout.Space space, List<Long> groups, KeySink sink)
+    private long readCut(Layout.Namespace space, List<Long> groups, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
         sink.mark();
-        for (int cuts = 0; cuts < CUTS_MAX; cuts++) {
+        for (int cuts = 0; cuts < CUT_ATTEMPTS_MAX; cuts++) {
             try {
-                return new CutReader(calls, space, groups, pace).read(sink, fences);
+                return new CutReader(calls, space, groups, throttle).read(sink, fences);
             } catch (BackupCalls.CutLost lost) {
                 sink.rewind();
                 // Back off, because leaders often change in bursts, for example during a restart or a plan.
@@ -153,7 +153,7 @@ public final class ClusterReader implements AutoCloseable {
         }
         throw new CommandFailed(
                 ExitCode.FAILURE,
-                "the leaders of namespace " + space.name() + " have changed or stalled " + CUTS_MAX
+                "the leaders of namespace " + space.name() + " have changed or stalled " + CUT_ATTEMPTS_MAX
                         + " times while it was read; check murmur status, and run the command again");
     }
 
@@ -168,7 +168,7 @@ public final class ClusterReader implements AutoCloseable {
     /// All groups of a namespace store the same scripts, so only the first group is asked.
     public List<String> scripts() throws CommandFailed, InterruptedException {
         Set<String> sources = new LinkedHashSet<>();
-        for (Layout.Space space : layout.namespaces()) {
+        for (Layout.Namespace space : layout.namespaces()) {
             if (!space.groups().isEmpty()) {
                 Words.elements(calls.send("SCRIPTS", space.groups().getFirst()))
                         .forEach(one -> sources.add(new String(BackupCalls.bytesOf(one), StandardCharsets.ISO_8859_1)));

@@ -36,22 +36,22 @@ import org.jspecify.annotations.Nullable;
 final class CutReader {
 
     /// The interval at which this reader asks the leaders to keep the cut.
-    private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final int ROWS_AT_ONCE = 256;
+    private static final long KEEP_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int ROWS_PER_REQUEST = 256;
     private static final Engine ENGINE = new Engine(Integer.MAX_VALUE);
 
     private final BackupCalls calls;
-    private final Layout.Space space;
+    private final Layout.Namespace space;
     private final List<Long> groups;
-    private final Pace pace;
-    private final String id = UUID.randomUUID().toString();
+    private final ReadThrottle throttle;
+    private final String cutId = UUID.randomUUID().toString();
     private long keptNanos = System.nanoTime();
 
-    CutReader(BackupCalls calls, Layout.Space space, List<Long> groups, Pace pace) {
+    CutReader(BackupCalls calls, Layout.Namespace space, List<Long> groups, ReadThrottle throttle) {
         this.calls = calls;
         this.space = space;
         this.groups = groups;
-        this.pace = pace;
+        this.throttle = throttle;
     }
 
     /// Waits until the groups have applied all transactions that were acknowledged so far.
@@ -80,7 +80,7 @@ final class CutReader {
             return frozen.stream().mapToLong(FrozenGroup::lastToken).max().orElse(0);
         } finally {
             // If this request is lost, the leader releases the cut after a few minutes.
-            var _ = calls.attempt("CUT", joined(groups), CutStep.END, id);
+            var _ = calls.attempt("CUT", joined(groups), CutStep.END, cutId);
         }
     }
 
@@ -88,7 +88,7 @@ final class CutReader {
         // Wait until every group has a leader. Otherwise HOLD would delay commits for the length of an election.
         ask(groups, CutStep.KEEP);
         // HOLD is sent only once, because each retry would delay the commits of the other groups again.
-        if (!(calls.attempt("CUT", joined(groups), CutStep.HOLD, id) instanceof Reply.Listing(var marks))) {
+        if (!(calls.attempt("CUT", joined(groups), CutStep.HOLD, cutId) instanceof Reply.Array(var marks))) {
             throw new BackupCalls.CutLost();
         }
         List<FrozenGroup> frozen = ask(groups, CutStep.FREEZE).stream()
@@ -110,10 +110,10 @@ final class CutReader {
         int part = space.groups().indexOf(group);
         sink.beginPart(space.name(), part);
         Reply page = ask(List.of(group), CutStep.PAGE).getFirst();
-        while (page instanceof Reply.Listing(var fields)) {
+        while (page instanceof Reply.Array(var fields)) {
             addRows(group, wallMillis, new BytesReader(BackupCalls.bytesOf(fields.get(1))), sink);
             Key last = Key.ofOwned(BackupCalls.bytesOf(fields.getFirst()));
-            pace.beforePage(space.name(), part, space.groups().size(), last.hash());
+            throttle.beforePage(space.name(), part, space.groups().size(), last.hash());
             page = askOne(group, CutStep.PAGE, last.bytes());
         }
         sink.endPart();
@@ -162,7 +162,7 @@ final class CutReader {
                     .toList();
             for (int at = 0; at < level.size(); at++) {
                 if (!rows.containsKey(level.get(at))) {
-                    fetch(group, level.subList(at, Math.min(level.size(), at + ROWS_AT_ONCE)), rows);
+                    fetch(group, level.subList(at, Math.min(level.size(), at + ROWS_PER_REQUEST)), rows);
                 }
             }
             parents = level.stream()
@@ -189,22 +189,22 @@ final class CutReader {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster cannot be read: " + failure.text());
         } else if (reply instanceof Reply.Bulk payload) {
             DumpedKey dumped = new DumpedKey(key, item.expiresAt(), Value.ofOwned(payload.bytes()));
-            pace.count(dumped);
+            throttle.count(dumped);
             sink.add(dumped);
         }
     }
 
-    /// Sends a step to one group. Also renews the cut in all groups when [#KEEP_NANOS] has elapsed.
+    /// Sends a step to one group. Also renews the cut in all groups when [#KEEP_INTERVAL_NANOS] has elapsed.
     private Reply askOne(long group, CutStep step, byte[] argument) throws CommandFailed, InterruptedException {
-        if (System.nanoTime() - keptNanos > KEEP_NANOS) {
+        if (System.nanoTime() - keptNanos > KEEP_INTERVAL_NANOS) {
             keptNanos = System.nanoTime();
             ask(groups, CutStep.KEEP);
         }
-        return Words.elements(calls.send("CUT", group, step, id, argument)).getFirst();
+        return Words.elements(calls.send("CUT", group, step, cutId, argument)).getFirst();
     }
 
-    private List<Reply> ask(List<Long> some, CutStep step) throws CommandFailed, InterruptedException {
-        return Words.elements(calls.send("CUT", joined(some), step, id));
+    private List<Reply> ask(List<Long> recipients, CutStep step) throws CommandFailed, InterruptedException {
+        return Words.elements(calls.send("CUT", joined(recipients), step, cutId));
     }
 
     private static String joined(List<Long> groups) {

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 final class FenceReader {
 
     private final BackupCalls calls;
-    private final Pace pace;
+    private final ReadThrottle throttle;
     private final KeySink sink;
     private long highestFence;
 
     /// @param sink receives each fence in the form of [Fence#asEntry]
-    FenceReader(BackupCalls calls, Pace pace, KeySink sink) {
+    FenceReader(BackupCalls calls, ReadThrottle throttle, KeySink sink) {
         this.calls = calls;
-        this.pace = pace;
+        this.throttle = throttle;
         this.sink = sink;
     }
 
@@ -45,15 +45,15 @@ final class FenceReader {
 
     /// Reads the fences of a Raft group from its consistent cut. Each fence is stored under the name of its hidden
     /// row, because the fences arrive in the order of those names.
-    void readRaft(Layout.Space space, int part, PageSource cut)
+    void readRaft(Layout.Namespace space, int part, PageSource cut)
             throws IOException, CommandFailed, InterruptedException {
         sink.beginPart(space.name(), part);
-        for (Reply page = cut.page(null); page instanceof Reply.Listing(var fields); ) {
+        for (Reply page = cut.page(null); page instanceof Reply.Array(var fields); ) {
             BytesReader in = new BytesReader(BackupCalls.bytesOf(fields.get(1)));
             while (!in.isAtEnd()) {
                 add(new Fence(Key.ofOwned(in.bytes()), Pages.numberIn(Item.readFrom(in))));
             }
-            pace.beforePage(space.name(), part + 1, space.groups().size(), 0);
+            throttle.beforePage(space.name(), part + 1, space.groups().size(), 0);
             page = cut.page(BackupCalls.bytesOf(fields.getFirst()));
         }
         sink.endPart();
@@ -61,22 +61,22 @@ final class FenceReader {
 
     /// Reads the fences of all groups of a `paxos` namespace. Returns the last token that any of the groups has
     /// issued.
-    long readPaxos(Layout.Space space) throws IOException, CommandFailed, InterruptedException {
+    long readPaxos(Layout.Namespace space) throws IOException, CommandFailed, InterruptedException {
         long last = 0;
         for (int part = 0; part < space.groups().size(); part++) {
             sink.beginPart(space.name(), part);
-            last = Math.max(last, walk(space, space.groups().get(part), true));
+            last = Math.max(last, scanPaxosGroup(space, space.groups().get(part), true));
             sink.endPart();
         }
         return last;
     }
 
     /// Returns the last token that a namespace has issued so far.
-    long lastToken(Layout.Space space) throws IOException, CommandFailed, InterruptedException {
+    long lastToken(Layout.Namespace space) throws IOException, CommandFailed, InterruptedException {
         long last = 0;
         for (long group : space.groups()) {
             last = Math.max(
-                    last, space.isRaft() ? Words.number(calls.send("TOKEN", group), 0) : walk(space, group, false));
+                    last, space.isRaft() ? Words.number(calls.send("TOKEN", group), 0) : scanPaxosGroup(space, group, false));
         }
         return last;
     }
@@ -84,7 +84,7 @@ final class FenceReader {
     /// Pages through a Paxos group, and returns the last token that the group has issued.
     ///
     /// @param keepsFences whether to pass the fences to the sink
-    private long walk(Layout.Space space, long group, boolean keepsFences)
+    private long scanPaxosGroup(Layout.Namespace space, long group, boolean keepsFences)
             throws IOException, CommandFailed, InterruptedException {
         List<Reply> page = Words.elements(calls.send("FENCES", group));
         long last = Words.number(page.get(1), 0);
@@ -93,7 +93,7 @@ final class FenceReader {
                 List<Reply> fields = Words.elements(fence);
                 add(new Fence(Key.ofOwned(BackupCalls.bytesOf(fields.getFirst())), Words.number(fields.getLast(), 0)));
             }
-            pace.beforePage(space.name(), 1, 1, 0);
+            throttle.beforePage(space.name(), 1, 1, 0);
             page = Words.elements(calls.send("FENCES", group, after.bytes()));
             last = Math.max(last, Words.number(page.get(1), 0));
         }
@@ -103,7 +103,7 @@ final class FenceReader {
     private void add(Fence fence) throws IOException {
         highestFence = Math.max(highestFence, fence.token());
         DumpedKey entry = fence.asEntry();
-        pace.charge(entry);
+        throttle.charge(entry);
         sink.add(entry);
     }
 }

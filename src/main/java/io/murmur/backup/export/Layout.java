@@ -9,13 +9,13 @@ import java.util.List;
 ///
 /// @param replicas the largest number of replicas that a partition has
 /// @param hasFenceBackups whether all members can list fences and raise token counters
-public record Layout(String clusterId, int partitions, int replicas, List<Space> namespaces, boolean hasFenceBackups) {
+public record Layout(String clusterId, int partitions, int replicas, List<Namespace> namespaces, boolean hasFenceBackups) {
 
     /// A namespace of the cluster.
     ///
     /// @param settings the settings as `key=value` words, in the form that `murmur plan namespace` accepts
     /// @param groups the numbers of the namespace's Raft or Paxos groups; empty for a leaderless namespace
-    public record Space(String name, List<String> settings, List<Long> groups) {
+    public record Namespace(String name, List<String> settings, List<Long> groups) {
 
         /// Returns the value of a setting, or an empty string if the namespace has no such setting.
         public String setting(String key) {
@@ -39,7 +39,7 @@ public record Layout(String clusterId, int partitions, int replicas, List<Space>
                 (int) Words.number(fields.get(2), 0),
                 Words.elements(fields.get(3)).stream()
                         .map(Words::elements)
-                        .map(space -> new Space(
+                        .map(space -> new Namespace(
                                 Words.text(space.get(0)),
                                 Words.elements(space.get(1)).stream()
                                         .map(Words::text)

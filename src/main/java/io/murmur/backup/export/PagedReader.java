@@ -19,7 +19,7 @@ import java.util.List;
 /// reader asks fewer replicas, but never fewer than a majority.
 final class PagedReader {
 
-    private static final int READS_AT_ONCE = 64;
+    private static final int CONCURRENT_READS = 64;
 
     /// The number of failed attempts after which a page is read from one replica fewer.
     private static final int ATTEMPTS_PER_QUORUM = 10;
@@ -28,32 +28,32 @@ final class PagedReader {
 
     private final BackupCalls calls;
     private final Layout layout;
-    private final Layout.Space space;
-    private final Pace pace;
+    private final Layout.Namespace space;
+    private final ReadThrottle throttle;
 
     /// The number of replicas that a read can skip and still see every acknowledged write. It is the write quorum
     /// minus one.
-    private final int safelyUnasked;
+    private final int skippableReplicas;
 
     /// The number of replicas that reads currently skip.
-    private int unasked;
+    private int skippedReplicas;
 
-    /// The highest value that [#unasked] was raised to so far.
-    private int unaskedMax;
+    /// The highest value that [#skippedReplicas] was raised to so far.
+    private int skippedReplicasMax;
 
-    PagedReader(BackupCalls calls, Layout layout, Layout.Space space, Pace pace) {
+    PagedReader(BackupCalls calls, Layout layout, Layout.Namespace space, ReadThrottle throttle) {
         this.calls = calls;
         this.layout = layout;
         this.space = space;
-        this.pace = pace;
+        this.throttle = throttle;
         String writeQuorum = space.setting("write-quorum");
-        this.safelyUnasked = writeQuorum.isEmpty() ? 0 : Integer.parseInt(writeQuorum) - 1;
-        this.unasked = safelyUnasked;
+        this.skippableReplicas = writeQuorum.isEmpty() ? 0 : Integer.parseInt(writeQuorum) - 1;
+        this.skippedReplicas = skippableReplicas;
     }
 
     /// Returns whether a read skipped replicas that may have had the only copy of a write.
     boolean hasMissedReplicas() {
-        return unaskedMax > safelyUnasked;
+        return skippedReplicasMax > skippableReplicas;
     }
 
     void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
@@ -63,9 +63,9 @@ final class PagedReader {
             sink.beginPart(space.name(), part);
             // Start each part with the full quorum. An unreachable node may have returned, or may have no replica of
             // this part.
-            unasked = safelyUnasked;
-            for (Reply from = Replies.ZERO; from instanceof Reply.Whole(var hash); ) {
-                pace.beforePage(space.name(), part, parts, hash);
+            skippedReplicas = skippableReplicas;
+            for (Reply from = Replies.ZERO; from instanceof Reply.Int(var hash); ) {
+                throttle.beforePage(space.name(), part, parts, hash);
                 List<Reply> page = Words.elements(
                         page(space.groups().isEmpty() ? part : space.groups().get(part), hash));
                 addAll(Words.elements(page.get(1)), sink);
@@ -76,8 +76,8 @@ final class PagedReader {
     }
 
     private void addAll(List<Reply> keys, KeySink sink) throws IOException {
-        for (Reply one : keys) {
-            List<Reply> fields = Words.elements(one);
+        for (Reply entry : keys) {
+            List<Reply> fields = Words.elements(entry);
             DumpedKey key = new DumpedKey(
                     Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
                     Words.number(fields.get(1), DumpedKey.NEVER),
@@ -85,7 +85,7 @@ final class PagedReader {
                     Words.elements(fields.get(3)).stream()
                             .map(sibling -> Value.ofOwned(BackupCalls.bytesOf(sibling)))
                             .toList());
-            pace.count(key);
+            throttle.count(key);
             sink.add(key);
         }
     }
@@ -93,19 +93,19 @@ final class PagedReader {
     /// Reads one page, with retries. After repeated errors, the node is asked to read one key at a time, because
     /// the keys may be too large to be read together.
     private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
-        Reply reply = calls.attempt("KEYS", space.name(), part, hash, unasked, READS_AT_ONCE);
+        Reply reply = calls.attempt("KEYS", space.name(), part, hash, skippedReplicas, CONCURRENT_READS);
         for (int attempts = 1; reply instanceof Reply.Failure && asksMoreThanMajority(); attempts++) {
-            if (unasked < unaskedMax || attempts % ATTEMPTS_PER_QUORUM == 0) {
-                unaskedMax = Math.max(unaskedMax, ++unasked);
+            if (skippedReplicas < skippedReplicasMax || attempts % ATTEMPTS_PER_QUORUM == 0) {
+                skippedReplicasMax = Math.max(skippedReplicasMax, ++skippedReplicas);
             } else {
                 Pause.millis(PAUSE_MILLIS);
             }
-            reply = calls.attempt("KEYS", space.name(), part, hash, unasked, attempts == 1 ? READS_AT_ONCE : 1);
+            reply = calls.attempt("KEYS", space.name(), part, hash, skippedReplicas, attempts == 1 ? CONCURRENT_READS : 1);
         }
-        return reply instanceof Reply.Failure ? calls.send("KEYS", space.name(), part, hash, unasked, 1) : reply;
+        return reply instanceof Reply.Failure ? calls.send("KEYS", space.name(), part, hash, skippedReplicas, 1) : reply;
     }
 
     private boolean asksMoreThanMajority() {
-        return space.groups().isEmpty() && layout.replicas() - unasked > Quorums.majorityOf(layout.replicas());
+        return space.groups().isEmpty() && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
     }
 }

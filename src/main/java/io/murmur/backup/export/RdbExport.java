@@ -39,10 +39,10 @@ public record RdbExport(@Nullable String streamFormat) {
     ///
     /// @throws CommandFailed if the file would crash some servers, and the user has not chosen a stream format
     private String serversFor(RdbFileSink sink) throws CommandFailed {
-        String usual = "Redis " + REDIS_BY_VERSION.get(sink.version()) + " or later";
+        String oldestRedis = "Redis " + REDIS_BY_VERSION.get(sink.version()) + " or later";
         Key stream = sink.versionedStream();
         if (stream == null) {
-            return usual;
+            return oldestRedis;
         } else if (streamFormat == null) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
@@ -52,6 +52,6 @@ public record RdbExport(@Nullable String streamFormat) {
         }
         return streamFormat.equals("new")
                 ? "Redis 8.8, Valkey 9.1 or later, and can crash older servers"
-                : usual + ", and can crash Redis 8.8, Valkey 9.1 and later";
+                : oldestRedis + ", and can crash Redis 8.8, Valkey 9.1 and later";
     }
 }

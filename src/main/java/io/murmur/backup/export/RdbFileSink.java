@@ -29,16 +29,16 @@ final class RdbFileSink implements KeySink {
             @Nullable Key versionedStream) {}
 
     private final FileChannel file;
-    private final boolean hasNewStreams;
+    private final boolean usesNewStreamFormat;
     private final BytesWriter buffer = new BytesWriter(BUFFER_BYTES);
     private final RdbFileWriter writer = new RdbFileWriter(buffer::raw);
     private Counts counts = new Counts(0, 0);
     private @Nullable Key versionedStream;
     private @Nullable Mark mark;
 
-    /// @param hasNewStreams whether to write streams in the [encoding][BackLengths] of Redis 8.8 and Valkey 9.1
-    RdbFileSink(FileChannel file, boolean hasNewStreams) {
-        this.hasNewStreams = hasNewStreams;
+    /// @param usesNewStreamFormat whether to write streams in the [encoding][BackLengths] of Redis 8.8 and Valkey 9.1
+    RdbFileSink(FileChannel file, boolean usesNewStreamFormat) {
+        this.usesNewStreamFormat = usesNewStreamFormat;
         this.file = file;
     }
 
@@ -67,7 +67,7 @@ final class RdbFileSink implements KeySink {
         boolean hasPadding = BackLengths.hasPadding(payload);
         versionedStream = hasPadding ? key.key() : versionedStream;
         writer.add(
-                hasPadding && hasNewStreams
+                hasPadding && usesNewStreamFormat
                         ? new DumpedKey(key.key(), key.expiresAt(), Value.ofOwned(BackLengths.withoutPadding(payload)))
                         : key);
         counts = new Counts(

@@ -69,7 +69,7 @@ public final class UnfinishedFile implements AutoCloseable {
     /// Atomically renames the completed file to `target`, which must be in the same directory.
     public void moveTo(Path target) throws IOException {
         Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.syncFolder(directory);
+        DurableFile.syncDirectory(directory);
     }
 
     @Override

@@ -49,12 +49,12 @@ public final class Fit {
 
     /// Returns the reason why no value can be stored under this key, or null if the key's name and database are
     /// acceptable.
-    public @Nullable String againstName(Key key) throws CommandFailed, InterruptedException {
+    public @Nullable String nameMisfitReason(Key key) throws CommandFailed, InterruptedException {
         TargetNamespace namespace = cluster.namespaceOf(key);
         if (key.database() >= cluster.databases()) {
             return "a database that is switched off; run murmur databases --on";
         } else if (!usesNamespaces && !namespace.equals(cluster.namespaces().getFirst())) {
-            return "a prefix that selects " + described(namespace) + "; if that is intended, add --use-namespaces";
+            return "a prefix that selects " + describe(namespace) + "; if that is intended, add --use-namespaces";
         }
         return isShortEnough(key) ? null : "a key that is longer than murmur.redis.key-bytes-max";
     }
@@ -74,8 +74,8 @@ public final class Fit {
     }
 
     /// Returns the reason why the key or its value does not fit, or null if both fit.
-    public @Nullable String against(DumpedKey key, String source) throws CommandFailed, InterruptedException {
-        String reason = againstName(key.key());
+    public @Nullable String misfitReason(DumpedKey key, String source) throws CommandFailed, InterruptedException {
+        String reason = nameMisfitReason(key.key());
         TargetNamespace namespace = cluster.namespaceOf(key.key());
         if (reason != null) {
             return reason;
@@ -88,7 +88,7 @@ public final class Fit {
             return null;
         }
         try {
-            return againstValue(key, Payloads.content(key.payload().bytes()), namespace);
+            return valueMisfitReason(key, Payloads.content(key.payload().bytes()), namespace);
         } catch (MalformedBytes unusable) {
             return unusable.getMessage();
         }
@@ -100,10 +100,10 @@ public final class Fit {
         boolean hadAllCommands = source.equals(REDIS) || source.equals("raft");
         List<String> found = new ArrayList<>();
         if (namespace.isLeaderless() && (hadAllCommands || source.equals("paxos"))) {
-            found.add("a key for " + described(namespace) + ", which has no locks, transactions, scripts, conditional"
+            found.add("a key for " + describe(namespace) + ", which has no locks, transactions, scripts, conditional"
                     + " writes, or commands such as APPEND and SETBIT");
         } else if (!namespace.isRaft() && hadAllCommands) {
-            found.add("a key for " + described(namespace) + ", which has no transactions, and no atomic commands on"
+            found.add("a key for " + describe(namespace) + ", which has no transactions, and no atomic commands on"
                     + " several keys");
         }
         if (!namespace.isLeaderless() && !key.siblings().isEmpty()) {
@@ -115,11 +115,11 @@ public final class Fit {
         return found;
     }
 
-    private @Nullable String againstValue(DumpedKey key, Content content, TargetNamespace namespace) {
+    private @Nullable String valueMisfitReason(DumpedKey key, Content content, TargetNamespace namespace) {
         if (namespace.isLeaderless()) {
-            String lacking = lackingWithoutLeader(content);
-            if (lacking != null) {
-                return lacking + ", which " + described(namespace) + " cannot hold";
+            String unsupported = unsupportedIfLeaderless(content);
+            if (unsupported != null) {
+                return unsupported + ", which " + describe(namespace) + " cannot hold";
             }
         }
         if (content instanceof Content.Text && namespace.isRaft()) {
@@ -131,17 +131,17 @@ public final class Fit {
         }
         return namespace.isLeaderless() || namespace.isRaft() || paxosSize.fits(key, sizes)
                 ? null
-                : "a value above 2 MiB with its overhead, which " + described(namespace) + " cannot hold";
+                : "a value above 2 MiB with its overhead, which " + describe(namespace) + " cannot hold";
     }
 
-    private static @Nullable String lackingWithoutLeader(Content content) {
+    private static @Nullable String unsupportedIfLeaderless(Content content) {
         return switch (content) {
             case Content.Items _ -> "a list";
             case StreamContent _ -> "a stream";
             case Content.ExpiringHash _ -> "a hash whose fields expire";
             case Content.Elements(_, var held) ->
                 held.size() > LEADERLESS_ELEMENTS_MAX ? "a collection of more than 10,000 elements" : null;
-            case Content.Text _, Content.Unserved _ -> null;
+            case Content.Text _, Content.Unsupported _ -> null;
         };
     }
 
@@ -152,7 +152,7 @@ public final class Fit {
             case Content.Elements(_, var held) -> stringsOf(held);
             case Content.ExpiringHash(var held, _) -> stringsOf(held);
             case StreamContent stream -> stream.entries().stream().flatMap(entry -> entry.words().stream());
-            case Content.Unserved _ -> Stream.empty();
+            case Content.Unsupported _ -> Stream.empty();
         };
     }
 
@@ -160,7 +160,7 @@ public final class Fit {
         return Stream.concat(held.keySet().stream(), held.values().stream());
     }
 
-    private static String described(TargetNamespace namespace) {
+    private static String describe(TargetNamespace namespace) {
         return "the " + namespace.protocol() + " namespace \"" + namespace.name() + "\"";
     }
 }

@@ -33,12 +33,12 @@ public final class FitReport {
             expired++;
             return false;
         }
-        String reason = fit.against(key, source);
+        String reason = fit.misfitReason(key, source);
         if (reason != null) {
             addUnfit(reason, key.key().toString());
             return false;
         }
-        fit.differences(key, source).forEach(one -> addDifferent(one, key.key().toString()));
+        fit.differences(key, source).forEach(difference -> addDifferent(difference, key.key().toString()));
         return true;
     }
 
@@ -65,7 +65,7 @@ public final class FitReport {
     /// Returns whether a key that was already [checked][#add] fits. The key is decoded again only if the check
     /// found any unfit key. Returns true for an expired key, so that the loader skips and counts it.
     public boolean fits(DumpedKey key, String source) throws CommandFailed, InterruptedException {
-        return unfit.isEmpty() || Payloads.hasExpired(key) || fit.against(key, source) == null;
+        return unfit.isEmpty() || Payloads.hasExpired(key) || fit.misfitReason(key, source) == null;
     }
 
     public long expired() {

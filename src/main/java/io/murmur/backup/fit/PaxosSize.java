@@ -29,10 +29,10 @@ final class PaxosSize {
     ///
     /// @param strings statistics on the lengths of all strings in the value
     boolean fits(DumpedKey key, IntSummaryStatistics strings) {
-        long most = COPIES_MAX
+        long upperBound = COPIES_MAX
                         * (strings.getSum() + key.payload().length() + key.key().length())
                 + STRING_OVERHEAD_MAX * strings.getCount();
-        return most <= BYTES_MAX
+        return upperBound <= BYTES_MAX
                 || (strings.getSum() <= (long) COPIES_MAX * BYTES_MAX && storedBytes(key) <= BYTES_MAX);
     }
 

@@ -32,16 +32,16 @@ final class BatchLoad {
     private final TargetCluster cluster;
     private final TargetSession session;
     private final boolean replaces;
-    private final Tally tally;
+    private final LoadCounter counter;
 
     /// The keys that were not written because the cluster already has them.
     private final List<DumpedKey> existing = new ArrayList<>();
 
-    BatchLoad(TargetCluster cluster, TargetSession session, boolean replaces, Tally tally) {
+    BatchLoad(TargetCluster cluster, TargetSession session, boolean replaces, LoadCounter counter) {
         this.cluster = cluster;
         this.session = session;
         this.replaces = replaces;
-        this.tally = tally;
+        this.counter = counter;
     }
 
     void load(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
@@ -83,9 +83,9 @@ final class BatchLoad {
         for (int i = 0; i < existing.size(); i++) {
             DumpedKey key = existing.get(i);
             switch (states.get(i)) {
-                case UNFINISHED -> new BatchLoad(cluster, session, true, tally).load(List.of(key));
-                case UNFINISHED_AND_CHANGED -> tally.refused(key, UNFINISHED_AND_CHANGED);
-                case ABSENT, EQUAL, OTHER_VALUE, OTHER_EXPIRY -> tally.existed(key, states.get(i));
+                case UNFINISHED -> new BatchLoad(cluster, session, true, counter).load(List.of(key));
+                case UNFINISHED_AND_CHANGED -> counter.refused(key, UNFINISHED_AND_CHANGED);
+                case ABSENT, EQUAL, OTHER_VALUE, OTHER_EXPIRY -> counter.existed(key, states.get(i));
             }
         }
     }
@@ -97,12 +97,12 @@ final class BatchLoad {
         List<DumpedKey> marked = found.marked(expired);
         for (DumpedKey key : expired) {
             if (!marked.contains(key)) {
-                tally.expired();
+                counter.expired();
             } else if (replaces || found.compare(List.of(key)).contains(ExistingKeys.State.UNFINISHED)) {
                 session.require(key.key().database(), "DEL", key.key().name());
-                tally.expired();
+                counter.expired();
             } else {
-                tally.refused(key, UNFINISHED_AND_CHANGED);
+                counter.refused(key, UNFINISHED_AND_CHANGED);
             }
         }
     }
@@ -110,7 +110,7 @@ final class BatchLoad {
     /// Loads keys in one transaction, or one by one if the transaction fails. A transaction is a single Raft log
     /// entry, which is cheaper than an entry for each key.
     private void loadInTransaction(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        if (session.transaction(keys.stream().map(this::restoreOf).toList()) instanceof Reply.Listing(var replies)) {
+        if (session.transaction(keys.stream().map(this::writeCommandFor).toList()) instanceof Reply.Array(var replies)) {
             for (int i = 0; i < keys.size(); i++) {
                 complete(keys.get(i), replies.get(i), false);
             }
@@ -122,35 +122,35 @@ final class BatchLoad {
     /// Writes each group with one command. If a group is rejected, its keys are written one by one to find the key
     /// that caused the rejection.
     private void loadGroups(List<StringGroup> groups) throws CommandFailed, InterruptedException {
-        List<TargetSession.Answer> answers =
+        List<TargetSession.Result> results =
                 session.sendAll(groups.stream().map(StringGroup::command).toList());
         for (int i = 0; i < groups.size(); i++) {
-            Reply reply = answers.get(i).reply();
+            Reply reply = results.get(i).reply();
             if (reply instanceof Reply.Failure || Words.number(reply, 1) == 0) {
-                loadEach(groups.get(i).keys(), answers.get(i).isRepeated());
+                loadEach(groups.get(i).keys(), results.get(i).isRetry());
             } else {
-                groups.get(i).keys().forEach(key -> tally.loaded(key, false));
+                groups.get(i).keys().forEach(key -> counter.loaded(key, false));
             }
         }
     }
 
     /// Writes each key with its own command.
     ///
-    /// @param isRepeated whether an earlier attempt may already have written these keys
-    private void loadEach(List<DumpedKey> keys, boolean isRepeated) throws CommandFailed, InterruptedException {
-        List<TargetSession.Answer> answers =
-                session.sendAll(keys.stream().map(this::restoreOf).toList());
+    /// @param isRetry whether an earlier attempt may already have written these keys
+    private void loadEach(List<DumpedKey> keys, boolean isRetry) throws CommandFailed, InterruptedException {
+        List<TargetSession.Result> results =
+                session.sendAll(keys.stream().map(this::writeCommandFor).toList());
         for (int i = 0; i < keys.size(); i++) {
             complete(
                     keys.get(i),
-                    answers.get(i).reply(),
-                    isRepeated || answers.get(i).isRepeated());
+                    results.get(i).reply(),
+                    isRetry || results.get(i).isRetry());
         }
     }
 
-    private void complete(DumpedKey key, Reply received, boolean isRepeated)
+    private void complete(DumpedKey key, Reply received, boolean isRetry)
             throws CommandFailed, InterruptedException {
-        Reply reply = settled(key, received, isRepeated);
+        Reply reply = resolveRetry(key, received, isRetry);
         count(key, mayFitInPieces(key, reply) ? loadInPieces(key) : reply, false);
     }
 
@@ -170,10 +170,10 @@ final class BatchLoad {
                 : null;
     }
 
-    private TargetCommand restoreOf(DumpedKey key) {
+    private TargetCommand writeCommandFor(DumpedKey key) {
         Value text = textForSet(key);
         if (text != null) {
-            return setOf(key, text);
+            return setCommandFor(key, text);
         }
         long end = key.expiresAt() == DumpedKey.NEVER ? 0 : key.expiresAt();
         return replaces
@@ -183,7 +183,7 @@ final class BatchLoad {
 
     /// Returns the `SET` command for a string. `SET` is cheaper for the leader than `RESTORE`. For an existing key,
     /// it replies with nil where `RESTORE` replies with `BUSYKEY`.
-    private TargetCommand setOf(DumpedKey key, Value text) {
+    private TargetCommand setCommandFor(DumpedKey key, Value text) {
         List<Object> arguments = new ArrayList<>(List.of(text));
         if (!replaces) {
             arguments.add("NX");
@@ -195,21 +195,21 @@ final class BatchLoad {
     }
 
     private Reply restore(DumpedKey key) throws CommandFailed, InterruptedException {
-        TargetSession.Answer answer = session.sendAll(List.of(restoreOf(key))).getFirst();
-        return settled(key, answer.reply(), answer.isRepeated());
+        TargetSession.Result result = session.sendAll(List.of(writeCommandFor(key))).getFirst();
+        return resolveRetry(key, result.reply(), result.isRetry());
     }
 
     /// Returns the effective reply to a write that may have been retried. After a lost reply, `BUSYKEY` may refer
     /// to the key that the first attempt wrote. The write counts as successful if the stored value equals the value
     /// to load.
-    private Reply settled(DumpedKey key, Reply received, boolean isRepeated)
+    private Reply resolveRetry(DumpedKey key, Reply received, boolean isRetry)
             throws CommandFailed, InterruptedException {
         Reply reply = received instanceof Reply.Null ? BUSY : received;
-        boolean isOwn = isRepeated
+        boolean isOwnWrite = isRetry
                 && hasCode(reply, "BUSYKEY")
                 && session.send(TargetCommand.on(key.key(), "DUMP")) instanceof Reply.Bulk found
                 && Payloads.haveSameContent(found.bytes(), key.payload().bytes());
-        if (!isOwn) {
+        if (!isOwnWrite) {
             return reply;
         }
         // Nodes of earlier releases set the expiry time of a leaderless collection in a second step, which may not
@@ -298,16 +298,16 @@ final class BatchLoad {
         for (TargetCommand command : commands) {
             replies.add(isLeaderless ? session.send(command) : session.once(command));
         }
-        return new Reply.Listing(replies);
+        return new Reply.Array(replies);
     }
 
     private void count(DumpedKey key, Reply reply, boolean keepsSiblings) {
         if (hasCode(reply, "BUSYKEY")) {
             existing.add(key);
         } else if (reply instanceof Reply.Failure failure) {
-            tally.refused(key, failure.text());
+            counter.refused(key, failure.text());
         } else {
-            tally.loaded(key, keepsSiblings);
+            counter.loaded(key, keepsSiblings);
         }
     }
 }

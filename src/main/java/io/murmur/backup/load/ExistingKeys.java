@@ -63,19 +63,19 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
     }
 
     private List<Long> expiryTimes(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        return askEach(keys, "PEXPIRETIME").stream()
+        return sendForEach(keys, "PEXPIRETIME").stream()
                 .map(reply -> Words.number(reply, NO_KEY))
                 .map(time -> time == NO_EXPIRY ? DumpedKey.NEVER : time)
                 .toList();
     }
 
-    private List<Reply> askEach(List<DumpedKey> keys, String command) throws CommandFailed, InterruptedException {
+    private List<Reply> sendForEach(List<DumpedKey> keys, String command) throws CommandFailed, InterruptedException {
         return session
                 .sendAll(keys.stream()
                         .map(key -> TargetCommand.on(key.key(), command))
                         .toList())
                 .stream()
-                .map(TargetSession.Answer::reply)
+                .map(TargetSession.Result::reply)
                 .toList();
     }
 
@@ -100,7 +100,7 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
                 equal.add(key.key());
             }
         }
-        List<Reply> dumps = askEach(small, "DUMP");
+        List<Reply> dumps = sendForEach(small, "DUMP");
         for (int i = 0; i < small.size(); i++) {
             DumpedKey key = small.get(i);
             if (dumps.get(i) instanceof Reply.Bulk found
@@ -116,7 +116,7 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
     /// a key that has grown large in the cluster.
     private List<DumpedKey> withEqualLengths(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         List<DumpedKey> equal = new ArrayList<>();
-        List<DumpedKey> asked = new ArrayList<>();
+        List<DumpedKey> queried = new ArrayList<>();
         List<LargeValues.Length> lengths = new ArrayList<>();
         for (DumpedKey key : keys) {
             Content content = Payloads.contentOrNull(key.payload().bytes());
@@ -125,15 +125,15 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
                     || (content instanceof Content.Text(var text) && RedisForm.read(text.bytes()) != null)) {
                 equal.add(key);
             } else {
-                asked.add(key);
+                queried.add(key);
                 lengths.add(LargeValues.lengthOf(key.key(), content));
             }
         }
-        List<TargetSession.Answer> found =
+        List<TargetSession.Result> found =
                 session.sendAll(lengths.stream().map(LargeValues.Length::query).toList());
-        for (int i = 0; i < asked.size(); i++) {
+        for (int i = 0; i < queried.size(); i++) {
             if (Words.number(found.get(i).reply(), -1) == lengths.get(i).expected()) {
-                equal.add(asked.get(i));
+                equal.add(queried.get(i));
             }
         }
         return equal;

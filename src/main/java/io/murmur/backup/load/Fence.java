@@ -29,20 +29,20 @@ public record Fence(Key key, long token) {
 
     /// Raises the fences in the cluster to the given tokens. It sends a fenced read for each key, which never
     /// lowers a fence.
-    static void raise(List<DumpedKey> entries, TargetSession session, Tally tally)
+    static void raise(List<DumpedKey> entries, TargetSession session, LoadCounter counter)
             throws CommandFailed, InterruptedException {
-        List<TargetSession.Answer> answers = session.sendAll(entries.stream()
+        List<TargetSession.Result> results = session.sendAll(entries.stream()
                 .map(Fence::of)
                 .map(fence -> new TargetCommand(
                         fence.key.database(), Words.request("KV.FENCE", fence.token, "TYPE", fence.key.name())))
                 .toList());
         for (int i = 0; i < entries.size(); i++) {
-            if (!(answers.get(i).reply() instanceof Reply.Failure failure)) {
-                tally.loaded(entries.get(i), true);
+            if (!(results.get(i).reply() instanceof Reply.Failure failure)) {
+                counter.loaded(entries.get(i), true);
             } else if (failure.code().equals("FENCED")) {
-                tally.existed(entries.get(i), ExistingKeys.State.OTHER_VALUE);
+                counter.existed(entries.get(i), ExistingKeys.State.OTHER_VALUE);
             } else {
-                tally.refused(entries.get(i), failure.text());
+                counter.refused(entries.get(i), failure.text());
             }
         }
     }

@@ -32,14 +32,14 @@ public final class KeyLoader implements AutoCloseable {
         private final int keysMax;
         /// The batch's share of [#BYTES_IN_FLIGHT]. Every batch reserves at least this many bytes, which limits
         /// the number of connections.
-        private final int share;
+        private final int shareBytes;
 
         private final List<DumpedKey> keys = new ArrayList<>();
         private long bytes;
 
         Batch(int keysMax, int connections) {
             this.keysMax = keysMax;
-            this.share = BYTES_IN_FLIGHT / connections;
+            this.shareBytes = BYTES_IN_FLIGHT / connections;
         }
 
         /// Adds a key, and returns whether the batch is full.
@@ -50,13 +50,13 @@ public final class KeyLoader implements AutoCloseable {
             bytes += key.key().length()
                     + (DumpWriter.isText(payload) ? Payloads.unpackedBytes(payload) : payload.length);
             key.siblings().forEach(sibling -> bytes += sibling.length());
-            return keys.size() >= keysMax || bytes >= share;
+            return keys.size() >= keysMax || bytes >= shareBytes;
         }
     }
 
     /// Writes one batch.
     private interface Writer {
-        void write(List<DumpedKey> batch, TargetSession session, Tally tally)
+        void write(List<DumpedKey> batch, TargetSession session, LoadCounter counter)
                 throws CommandFailed, InterruptedException;
     }
 
@@ -70,16 +70,16 @@ public final class KeyLoader implements AutoCloseable {
 
     private final TargetCluster cluster;
     private final Writer writer;
-    private final Tally tally;
-    private final BlockingQueue<TargetSession> idle = new LinkedBlockingQueue<>();
-    private final Semaphore room = new Semaphore(BYTES_IN_FLIGHT);
+    private final LoadCounter counter;
+    private final BlockingQueue<TargetSession> idleSessions = new LinkedBlockingQueue<>();
+    private final Semaphore availableBytes = new Semaphore(BYTES_IN_FLIGHT);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-    private int sessions;
+    private int sessionCount;
 
     /// The index of the node that accepted the newest session. The next session starts there, so that it does not
     /// wait for a dead node again. The value is -1 once no node has accepted a new session.
-    private int node;
+    private int nodeIndex;
 
     /// @param replaces whether to overwrite keys that already exist
     public KeyLoader(TargetCluster cluster, boolean replaces) {
@@ -91,20 +91,20 @@ public final class KeyLoader implements AutoCloseable {
     public KeyLoader(TargetCluster cluster, boolean replaces, BiConsumer<Key, ExistingKeys.State> skipped) {
         this(
                 cluster,
-                new Tally(skipped),
-                (batch, session, tally) -> new BatchLoad(cluster, session, replaces, tally).load(batch));
+                new LoadCounter(skipped),
+                (batch, session, counter) -> new BatchLoad(cluster, session, replaces, counter).load(batch));
     }
 
-    private KeyLoader(TargetCluster cluster, Tally tally, Writer writer) {
+    private KeyLoader(TargetCluster cluster, LoadCounter counter, Writer writer) {
         this.cluster = cluster;
-        this.tally = tally;
+        this.counter = counter;
         this.writer = writer;
     }
 
     /// Returns a loader for fences in the form of [Fence#asEntry]. A fence that is already higher in the cluster
     /// stays unchanged, and counts as an existing key.
     public static KeyLoader ofFences(TargetCluster cluster) {
-        return new KeyLoader(cluster, new Tally((_, _) -> {}), Fence::raise);
+        return new KeyLoader(cluster, new LoadCounter((_, _) -> {}), Fence::raise);
     }
 
     /// Queues a key. Blocks while too many bytes are in flight. If the key has expired according to this machine's
@@ -118,9 +118,9 @@ public final class KeyLoader implements AutoCloseable {
                 dispatch(batch);
             }
         } else if (Payloads.hasExpired(key)) {
-            tally.expired();
+            counter.expired();
         } else {
-            tally.refused(key, "its database is switched off; run murmur databases --on");
+            counter.refused(key, "its database is switched off; run murmur databases --on");
         }
     }
 
@@ -129,20 +129,20 @@ public final class KeyLoader implements AutoCloseable {
             return;
         }
         List<DumpedKey> keys = List.copyOf(batch.keys);
-        int bytes = Math.clamp(batch.bytes, batch.share, BYTES_IN_FLIGHT);
+        int bytes = Math.clamp(batch.bytes, batch.shareBytes, BYTES_IN_FLIGHT);
         batch.keys.clear();
         batch.bytes = 0;
         throwFailure();
-        room.acquire(bytes);
+        availableBytes.acquire(bytes);
         TargetSession session = nextSession();
         threads.execute(() -> {
             try {
-                writer.write(keys, session, tally);
+                writer.write(keys, session, counter);
             } catch (CommandFailed | InterruptedException | RuntimeException failed) {
                 failure.compareAndSet(null, failed);
             } finally {
-                idle.add(session);
-                room.release(bytes);
+                idleSessions.add(session);
+                availableBytes.release(bytes);
             }
         });
     }
@@ -150,15 +150,15 @@ public final class KeyLoader implements AutoCloseable {
     /// Returns a session for the next batch. If all sessions are busy, this method opens another one. Once the
     /// cluster rejects a connection because of `connections-max`, it waits for an idle session instead.
     private TargetSession nextSession() throws InterruptedException {
-        if (idle.isEmpty() && node >= 0) {
+        if (idleSessions.isEmpty() && nodeIndex >= 0) {
             TargetSession added = cluster.session();
-            node = added.connect(node);
+            nodeIndex = added.connect(nodeIndex);
             // Use the first session even if it could not connect. It will retry, and report the error.
-            if (sessions++ == 0 || node >= 0) {
+            if (sessionCount++ == 0 || nodeIndex >= 0) {
                 return added;
             }
         }
-        return idle.take();
+        return idleSessions.take();
     }
 
     private void throwFailure() throws CommandFailed {
@@ -171,7 +171,7 @@ public final class KeyLoader implements AutoCloseable {
 
     /// Returns the counts so far.
     public LoadResult progress() {
-        return tally.result();
+        return counter.result();
     }
 
     /// Waits until all added keys are loaded. More keys can be added afterwards.
@@ -180,10 +180,10 @@ public final class KeyLoader implements AutoCloseable {
     public LoadResult finish() throws CommandFailed, InterruptedException {
         dispatch(pipelined);
         dispatch(sequential);
-        room.acquire(BYTES_IN_FLIGHT);
-        room.release(BYTES_IN_FLIGHT);
+        availableBytes.acquire(BYTES_IN_FLIGHT);
+        availableBytes.release(BYTES_IN_FLIGHT);
         throwFailure();
-        return tally.result();
+        return counter.result();
     }
 
     /// Closes the sessions, and abandons the keys that are not loaded yet.
@@ -191,6 +191,6 @@ public final class KeyLoader implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         threads.close();
-        idle.forEach(TargetSession::close);
+        idleSessions.forEach(TargetSession::close);
     }
 }

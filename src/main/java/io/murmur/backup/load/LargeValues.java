@@ -46,7 +46,7 @@ public record LargeValues(TargetSession session) {
                 };
                 yield new Length(TargetCommand.on(key, command), held.size());
             }
-            case Content.Unserved(var what) -> throw new IllegalArgumentException(what + " has no length");
+            case Content.Unsupported(var what) -> throw new IllegalArgumentException(what + " has no length");
         };
     }
 
@@ -54,7 +54,7 @@ public record LargeValues(TargetSession session) {
     /// empty result if the cluster's value has another type.
     public OptionalLong missingLength(Key key, Content content) throws CommandFailed, InterruptedException {
         Length length = lengthOf(key, content);
-        return session.send(length.query()) instanceof Reply.Whole(var found)
+        return session.send(length.query()) instanceof Reply.Int(var found)
                 ? OptionalLong.of(length.expected() - found)
                 : OptionalLong.empty();
     }
@@ -62,15 +62,15 @@ public record LargeValues(TargetSession session) {
     /// Returns whether every element or byte of the cluster's value is also in `content`, at the same position.
     boolean holdsOnlyPartsOf(Key key, Content content) throws CommandFailed, InterruptedException {
         long shared = switch (content) {
-            case Content.Text(var text) -> sharedBytes(key, text.bytes());
+            case Content.Text(var text) -> matchingBytes(key, text.bytes());
             case Content.Items(var items) ->
                 shared(
                         items,
                         Value::length,
-                        (at, page) -> TargetCommand.on(key, "LRANGE", at, at + page.size() - 1),
+                        (offset, page) -> TargetCommand.on(key, "LRANGE", offset, offset + page.size() - 1),
                         LargeValues::isValue);
-            case Content.ExpiringHash(var held, _) -> sharedElements(key, KeyType.HASH, held);
-            case Content.Elements(var type, var held) -> sharedElements(key, type, held);
+            case Content.ExpiringHash(var held, _) -> matchingElements(key, KeyType.HASH, held);
+            case Content.Elements(var type, var held) -> matchingElements(key, type, held);
             case StreamContent stream ->
                 shared(
                         stream.entries(),
@@ -78,10 +78,10 @@ public record LargeValues(TargetSession session) {
                         (_, page) -> TargetCommand.on(
                                 key, "XRANGE", Pieces.textOf(page.getFirst().id()), "+", "COUNT", page.size()),
                         LargeValues::isEntry);
-            case Content.Unserved _ -> 0;
+            case Content.Unsupported _ -> 0;
         };
         // Read the length last, because hash fields can expire during the comparison.
-        return session.send(lengthOf(key, content).query()) instanceof Reply.Whole(var length) && length <= shared;
+        return session.send(lengthOf(key, content).query()) instanceof Reply.Int(var length) && length <= shared;
     }
 
     /// Returns whether the cluster's value equals `content`. The caller must already know that their lengths are
@@ -108,21 +108,21 @@ public record LargeValues(TargetSession session) {
                                 (field, found) -> Words.number(found, 0) == times.getOrDefault(field, -1L));
     }
 
-    private long sharedBytes(Key key, byte[] text) throws CommandFailed, InterruptedException {
-        int at = 0;
-        while (at < text.length
-                && session.send(TargetCommand.on(key, "GETRANGE", at, at + PAGE_BYTES - 1))
+    private long matchingBytes(Key key, byte[] text) throws CommandFailed, InterruptedException {
+        int offset = 0;
+        while (offset < text.length
+                && session.send(TargetCommand.on(key, "GETRANGE", offset, offset + PAGE_BYTES - 1))
                         instanceof Reply.Bulk page) {
             int length = page.bytes().length;
-            if (length == 0 || !Arrays.equals(page.bytes(), 0, length, text, at, Math.min(text.length, at + length))) {
+            if (length == 0 || !Arrays.equals(page.bytes(), 0, length, text, offset, Math.min(text.length, offset + length))) {
                 break;
             }
-            at += length;
+            offset += length;
         }
-        return at;
+        return offset;
     }
 
-    private long sharedElements(Key key, KeyType type, Map<Value, Value> held)
+    private long matchingElements(Key key, KeyType type, Map<Value, Value> held)
             throws CommandFailed, InterruptedException {
         String command = switch (type) {
             case HASH, STRING -> "HMGET";
@@ -154,12 +154,12 @@ public record LargeValues(TargetSession session) {
         long shared = 0;
         int end = 0;
         while (end < elements.size()) {
-            int at = end;
-            for (long bytes = 0; end < elements.size() && end - at < PAGE_ELEMENTS && bytes < PAGE_BYTES; end++) {
+            int offset = end;
+            for (long bytes = 0; end < elements.size() && end - offset < PAGE_ELEMENTS && bytes < PAGE_BYTES; end++) {
                 bytes += bytesOf.applyAsInt(elements.get(end));
             }
-            List<T> page = elements.subList(at, end);
-            List<Reply> found = Words.elements(session.send(query.apply(at, page)));
+            List<T> page = elements.subList(offset, end);
+            List<Reply> found = Words.elements(session.send(query.apply(offset, page)));
             shared += IntStream.range(0, found.size())
                     .filter(i -> matches.test(page.get(i), found.get(i)))
                     .count();
@@ -175,6 +175,6 @@ public record LargeValues(TargetSession session) {
         List<Reply> words = entry.words().stream()
                 .<Reply>map(word -> Reply.bulk(word.bytes()))
                 .toList();
-        return found.equals(Reply.listing(Reply.bulk(Pieces.textOf(entry.id())), new Reply.Listing(words)));
+        return found.equals(Reply.array(Reply.bulk(Pieces.textOf(entry.id())), new Reply.Array(words)));
     }
 }

@@ -55,7 +55,7 @@ public final class Payloads {
                             ? "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX"
                             : "a damaged value");
         }
-        if (content instanceof Content.Unserved(var what)) {
+        if (content instanceof Content.Unsupported(var what)) {
             throw new MalformedBytes(what + ", which Murmur does not have");
         }
         return content;
@@ -93,9 +93,9 @@ public final class Payloads {
         long now = System.currentTimeMillis();
         return key.expiresAt() <= now
                 || (DumpWriter.mayHaveExpiringFields(key.payload().bytes())
-                        && contentOrNull(key.payload().bytes()) instanceof Content.ExpiringHash(var held, var ends)
-                        && ends.size() == held.size()
-                        && Collections.max(ends.values()) <= now);
+                        && contentOrNull(key.payload().bytes()) instanceof Content.ExpiringHash(var held, var expiryTimes)
+                        && expiryTimes.size() == held.size()
+                        && Collections.max(expiryTimes.values()) <= now);
     }
 
     /// Returns whether two payloads hold the same value, regardless of their encodings.
@@ -138,10 +138,10 @@ public final class Payloads {
         }
         long now = System.currentTimeMillis();
         SequencedMap<Value, Value> fields = new LinkedHashMap<>(held);
-        Map<Value, Long> ends = new HashMap<>(expiresAt);
+        Map<Value, Long> expiryTimes = new HashMap<>(expiresAt);
         fields.keySet().removeIf(field -> expiresAt.getOrDefault(field, Long.MAX_VALUE) <= now);
-        ends.keySet().retainAll(fields.keySet());
-        return ends.isEmpty() ? new Content.Elements(KeyType.HASH, fields) : new Content.ExpiringHash(fields, ends);
+        expiryTimes.keySet().retainAll(fields.keySet());
+        return expiryTimes.isEmpty() ? new Content.Elements(KeyType.HASH, fields) : new Content.ExpiringHash(fields, expiryTimes);
     }
 
     /// Returns whether two strings are HyperLogLogs with equal registers. Their bytes can still differ, because a

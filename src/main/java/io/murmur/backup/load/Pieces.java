@@ -38,11 +38,11 @@ final class Pieces {
         this.first = firstOf(content);
         this.rest = switch (content) {
             case Content.Text(var value) -> restOf(value, valueBytesMax).iterator();
-            case Content.Items(var items) -> chunks("RPUSH", items.iterator(), List::of);
+            case Content.Items(var items) -> addCommands("RPUSH", items.iterator(), List::of);
             case Content.Elements elements -> restOf(elements);
             case Content.ExpiringHash hash -> restOf(hash).iterator();
             case StreamContent stream -> restOf(stream).iterator();
-            case Content.Unserved(var what) -> throw new IllegalArgumentException(what + " has no pieces");
+            case Content.Unsupported(var what) -> throw new IllegalArgumentException(what + " has no pieces");
         };
     }
 
@@ -65,15 +65,15 @@ final class Pieces {
 
     private static Content firstOf(Content content) {
         return switch (content) {
-            case Content.Text _, Content.Unserved _ -> new Content.Text(Value.EMPTY);
+            case Content.Text _, Content.Unsupported _ -> new Content.Text(Value.EMPTY);
             case Content.Items(var items) -> new Content.Items(items.subList(0, 1));
             case Content.Elements elements -> {
-                Map.Entry<Value, Value> element = elements.held().firstEntry();
+                Map.Entry<Value, Value> element = elements.entries().firstEntry();
                 SequencedMap<Value, Value> held = new LinkedHashMap<>();
                 held.put(element.getKey(), element.getValue());
                 yield new Content.Elements(elements.type(), held);
             }
-            case Content.ExpiringHash hash -> firstOf(new Content.Elements(KeyType.HASH, hash.held()));
+            case Content.ExpiringHash hash -> firstOf(new Content.Elements(KeyType.HASH, hash.entries()));
             // The consumer groups must be part of the RESTORE. No other command can create a pending entry for a
             // deleted message, or set the times of a consumer.
             case StreamContent stream -> {
@@ -95,17 +95,17 @@ final class Pieces {
     }
 
     private Iterator<TargetCommand> restOf(Content.Elements elements) {
-        Iterator<Map.Entry<Value, Value>> held = elements.held().entrySet().iterator();
+        Iterator<Map.Entry<Value, Value>> held = elements.entries().entrySet().iterator();
         if (elements.type() == KeyType.SET) {
-            return chunks("SADD", held, member -> List.of(member.getKey()));
+            return addCommands("SADD", held, member -> List.of(member.getKey()));
         }
         return elements.type() == KeyType.HASH
-                ? chunks("HSET", held, field -> List.of(field.getKey(), field.getValue()))
-                : chunks("ZADD", held, member -> List.of(scoreOf(member.getValue()), member.getKey()));
+                ? addCommands("HSET", held, field -> List.of(field.getKey(), field.getValue()))
+                : addCommands("ZADD", held, member -> List.of(scoreOf(member.getValue()), member.getKey()));
     }
 
     private Stream<TargetCommand> restOf(Content.ExpiringHash hash) {
-        Iterable<TargetCommand> fields = () -> restOf(new Content.Elements(KeyType.HASH, hash.held()));
+        Iterable<TargetCommand> fields = () -> restOf(new Content.Elements(KeyType.HASH, hash.entries()));
         return Stream.concat(
                 StreamSupport.stream(fields.spliterator(), false),
                 hash.expiresAt().entrySet().stream()
@@ -117,7 +117,7 @@ final class Pieces {
     }
 
     /// Returns the commands that add all elements except the first, which [#first] already contains.
-    private <T> Iterator<TargetCommand> chunks(String command, Iterator<T> elements, Function<T, List<Value>> words) {
+    private <T> Iterator<TargetCommand> addCommands(String command, Iterator<T> elements, Function<T, List<Value>> words) {
         elements.next();
         return new Iterator<>() {
             @Override

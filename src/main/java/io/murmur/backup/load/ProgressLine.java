@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 public final class ProgressLine {
 
     private static final String CLEAR_LINE = "\r\u001b[K";
-    private static final long TERMINAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TERMINAL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final PrintWriter out;
     private final boolean isTerminal;
@@ -25,7 +25,7 @@ public final class ProgressLine {
     /// key.
     public synchronized void show(Supplier<String> text) {
         long now = System.nanoTime();
-        if (now - shownNanos >= (isTerminal ? TERMINAL_NANOS : LOG_NANOS)) {
+        if (now - shownNanos >= (isTerminal ? TERMINAL_INTERVAL_NANOS : LOG_INTERVAL_NANOS)) {
             shownNanos = now;
             out.print(isTerminal ? CLEAR_LINE + text.get() : text.get() + "\n");
             out.flush();
@@ -33,7 +33,7 @@ public final class ProgressLine {
     }
 
     /// Prints a permanent line, which later updates do not overwrite.
-    public synchronized void say(String line) {
+    public synchronized void printLine(String line) {
         clear();
         out.println(line);
         out.flush();

@@ -31,16 +31,16 @@ public final class TargetCluster {
 
     private final List<Address> ports;
     private final RedisLogin login;
-    private final Duration patience;
+    private final Duration retryTimeout;
     private final List<TargetNamespace> namespaces;
     private final List<byte[]> prefixes;
     private final int databases;
     private final int valueBytesMax;
 
     private TargetCluster(
-            Address first, RedisLogin login, Duration patience, int databases, Reply topology, Reply limit) {
+            Address first, RedisLogin login, Duration retryTimeout, int databases, Reply topology, Reply limit) {
         this.login = login;
-        this.patience = patience;
+        this.retryTimeout = retryTimeout;
         this.databases = databases;
         this.ports = portsOf(first, topology);
         this.namespaces = Words.elements(Words.field(topology, "namespaces")).stream()
@@ -76,15 +76,15 @@ public final class TargetCluster {
 
     /// Discovers the cluster behind a plain port.
     ///
-    /// @param patience how long a session retries while none of its commands succeeds
+    /// @param retryTimeout how long a session retries while none of its commands succeeds
     /// @param databases the number of databases that clients can select
-    public static TargetCluster at(Address plainPort, RedisLogin login, Duration patience, int databases)
+    public static TargetCluster at(Address plainPort, RedisLogin login, Duration retryTimeout, int databases)
             throws CommandFailed, InterruptedException {
-        try (TargetSession session = new TargetSession(List.of(plainPort), login, patience)) {
+        try (TargetSession session = new TargetSession(List.of(plainPort), login, retryTimeout)) {
             Reply topology = session.require(0, "KV.TOPOLOGY");
             Reply limit = session.attempt(List.of(new TargetCommand(0, Words.request("CONFIG", "GET", "proto-*"))))
                     .getFirst();
-            return new TargetCluster(plainPort, login, patience, databases, topology, limit);
+            return new TargetCluster(plainPort, login, retryTimeout, databases, topology, limit);
         }
     }
 
@@ -110,7 +110,7 @@ public final class TargetCluster {
 
     /// Returns a new session, which connects on first use.
     public TargetSession session() {
-        return new TargetSession(ports, login, patience);
+        return new TargetSession(ports, login, retryTimeout);
     }
 
     /// Returns the time on the reachable node whose clock is furthest behind, in microseconds since 1970.
@@ -119,9 +119,9 @@ public final class TargetCluster {
         try (TargetSession any = session()) {
             earliest = microsIn(any.require(0, "TIME"));
         }
-        for (TargetSession one : sessionPerNode()) {
-            try (one) {
-                Reply time = one.attempt(List.of(new TargetCommand(0, Words.request("TIME"))))
+        for (TargetSession nodeSession : sessionPerNode()) {
+            try (nodeSession) {
+                Reply time = nodeSession.attempt(List.of(new TargetCommand(0, Words.request("TIME"))))
                         .getFirst();
                 earliest = time instanceof Reply.Failure ? earliest : Math.min(earliest, microsIn(time));
             }
@@ -137,7 +137,7 @@ public final class TargetCluster {
     /// Returns one session for each node. These sessions do not fail over to other nodes.
     public List<TargetSession> sessionPerNode() {
         return ports.stream()
-                .map(port -> new TargetSession(List.of(port), login, patience))
+                .map(port -> new TargetSession(List.of(port), login, retryTimeout))
                 .toList();
     }
 

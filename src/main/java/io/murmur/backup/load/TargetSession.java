@@ -31,55 +31,55 @@ import org.jspecify.annotations.Nullable;
 public final class TargetSession implements AutoCloseable {
 
     private static final String UNKNOWN = "UNKNOWN";
-    private static final Set<String> TEMPORARY =
+    private static final Set<String> TEMPORARY_ERRORS =
             Set.of(UNKNOWN, "OVERLOADED", "TRYAGAIN", "CLUSTERDOWN", "CLOCKAHEAD", "LOADING");
     /// The error codes that may affect only one node, so that the retry should go to another node.
-    private static final Set<String> OF_ONE_NODE = Set.of("CLUSTERDOWN", "CLOCKAHEAD", "LOADING");
+    private static final Set<String> NODE_LOCAL_ERRORS = Set.of("CLUSTERDOWN", "CLOCKAHEAD", "LOADING");
 
-    private static final Set<String> FORBIDDEN = Set.of("NOAUTH", "NOPERM");
+    private static final Set<String> PERMISSION_ERRORS = Set.of("NOAUTH", "NOPERM");
     /// The timeout for reading a reply. It is longer than a node takes to reply with `UNKNOWN` to a long command.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(40);
 
     private static final long PAUSE_MILLIS_FIRST = 20;
     private static final long PAUSE_MILLIS_MAX = 1_000;
-    private static final int COMMANDS_AT_ONCE = 1_000;
+    private static final int PIPELINE_COMMANDS_MAX = 1_000;
 
     /// The final reply to a command, after all retries.
     ///
-    /// @param isRepeated whether an earlier attempt may also have been executed
-    public record Answer(Reply reply, boolean isRepeated) {}
+    /// @param isRetry whether an earlier attempt may also have been executed
+    public record Result(Reply reply, boolean isRetry) {}
 
     private final List<Address> ports;
     private final RedisLogin login;
-    private final Duration patience;
+    private final Duration retryTimeout;
     private final String operationId = UUID.randomUUID().toString();
     private final BitSet selectable = new BitSet();
     private @Nullable RedisConnection connection;
-    private int node;
+    private int nodeIndex;
     private int database;
     private long sequence;
     private long pauseMillis;
     private long failingSinceNanos;
 
-    TargetSession(List<Address> ports, RedisLogin login, Duration patience) {
+    TargetSession(List<Address> ports, RedisLogin login, Duration retryTimeout) {
         this.ports = ports;
         this.login = login;
-        this.patience = patience;
+        this.retryTimeout = retryTimeout;
     }
 
     /// Tries each node once, starting with `firstNode`. Returns the index of the node that accepted the connection,
     /// or -1 if no node did.
     int connect(int firstNode) {
-        node = firstNode;
+        nodeIndex = firstNode;
         for (int tried = 0; tried < ports.size(); tried++) {
             try {
-                if (!isConnectionLimit(opened().ask("PING"))) {
-                    return node;
+                if (!isConnectionLimit(ensureConnected().ask("PING"))) {
+                    return nodeIndex;
                 }
             } catch (IOException _) {
                 // The node is down, or has rejected the login. Try the next node.
             }
-            moveOn();
+            switchNode();
         }
         return -1;
     }
@@ -109,12 +109,12 @@ public final class TargetSession implements AutoCloseable {
     /// Returns those of the given keys that exist in the cluster. The databases of the keys must be enabled.
     public List<Key> existing(List<Key> keys) throws CommandFailed, InterruptedException {
         List<Key> found = new ArrayList<>();
-        for (int from = 0; from < keys.size(); from += COMMANDS_AT_ONCE) {
-            List<Key> part = keys.subList(from, Math.min(keys.size(), from + COMMANDS_AT_ONCE));
-            List<Answer> answers = sendAll(
+        for (int from = 0; from < keys.size(); from += PIPELINE_COMMANDS_MAX) {
+            List<Key> part = keys.subList(from, Math.min(keys.size(), from + PIPELINE_COMMANDS_MAX));
+            List<Result> results = sendAll(
                     part.stream().map(key -> TargetCommand.on(key, "EXISTS")).toList());
             IntStream.range(0, part.size())
-                    .filter(i -> Words.number(answers.get(i).reply(), 0) > 0)
+                    .filter(i -> Words.number(results.get(i).reply(), 0) > 0)
                     .forEach(i -> found.add(part.get(i)));
         }
         return found;
@@ -122,27 +122,27 @@ public final class TargetSession implements AutoCloseable {
 
     /// Sends commands as a pipeline, and retries those that fail temporarily. A retry can reorder the commands, and
     /// can execute a command twice.
-    public List<Answer> sendAll(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
-        List<Answer> answers = new ArrayList<>(Collections.nCopies(commands.size(), new Answer(Replies.NULL, false)));
+    public List<Result> sendAll(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
+        List<Result> results = new ArrayList<>(Collections.nCopies(commands.size(), new Result(Replies.NULL, false)));
         List<Integer> open = IntStream.range(0, commands.size()).boxed().toList();
         pauseMillis = 0;
         while (!open.isEmpty()) {
             List<Reply> replies = attempt(open.stream().map(commands::get).toList());
-            List<Integer> again = new ArrayList<>();
+            List<Integer> toRetry = new ArrayList<>();
             for (int i = 0; i < open.size(); i++) {
-                Reply reply = checked(replies.get(i));
+                Reply reply = throwIfFatal(replies.get(i));
                 int index = open.get(i);
-                answers.set(index, new Answer(reply, answers.get(index).isRepeated() || isUnknown(reply)));
+                results.set(index, new Result(reply, results.get(index).isRetry() || isUnknown(reply)));
                 if (isTemporary(reply)) {
-                    again.add(index);
+                    toRetry.add(index);
                 }
             }
-            if (!again.isEmpty()) {
-                pauseAfter(answers.get(again.getFirst()).reply(), again.size() < open.size());
+            if (!toRetry.isEmpty()) {
+                backOff(results.get(toRetry.getFirst()).reply(), toRetry.size() < open.size());
             }
-            open = again;
+            open = toRetry;
         }
-        return answers;
+        return results;
     }
 
     /// Executes a command on `raft` or `paxos` keys exactly once.
@@ -167,20 +167,20 @@ public final class TargetSession implements AutoCloseable {
             List<Reply> replies = attempt(all);
             Reply last = replies.getLast();
             // Prefer the error of a queued command, which is more specific than EXECABORT.
-            Reply reply = checked(replies.stream()
+            Reply reply = throwIfFatal(replies.stream()
                     .filter(one -> last instanceof Reply.Failure && one instanceof Reply.Failure)
                     .findFirst()
                     .orElse(last));
             if (!isTemporary(reply) && !isTemporary(last)) {
                 return withoutSelects(commands, reply);
             }
-            pauseAfter(isTemporary(last) ? last : reply, false);
+            backOff(isTemporary(last) ? last : reply, false);
         }
     }
 
     /// Removes the replies to the `SELECT` commands that this session inserted into a transaction.
     private static Reply withoutSelects(List<TargetCommand> commands, Reply reply) {
-        if (!(reply instanceof Reply.Listing(var elements)) || elements.size() == commands.size()) {
+        if (!(reply instanceof Reply.Array(var elements)) || elements.size() == commands.size()) {
             return reply;
         }
         List<Reply> own = new ArrayList<>();
@@ -189,7 +189,7 @@ public final class TargetSession implements AutoCloseable {
             at += i > 0 && commands.get(i).database() != commands.get(i - 1).database() ? 1 : 0;
             own.add(elements.get(at++));
         }
-        return new Reply.Listing(own);
+        return new Reply.Array(own);
     }
 
     /// Sends commands once, without retries. If the connection breaks, each command without a reply gets the error
@@ -204,17 +204,17 @@ public final class TargetSession implements AutoCloseable {
         } catch (LoginRefused refused) {
             throw forbidden(String.valueOf(refused.getMessage()));
         } catch (IOException lost) {
-            Reply failure = new Reply.Failure(code, "the plain port " + ports.get(node) + ": " + lost.getMessage());
+            Reply failure = new Reply.Failure(code, "the plain port " + ports.get(nodeIndex) + ": " + lost.getMessage());
             replies.addAll(Collections.nCopies(commands.size() - replies.size(), failure));
-            moveOn();
+            switchNode();
         }
         return replies;
     }
 
-    private RedisConnection opened() throws IOException {
+    private RedisConnection ensureConnected() throws IOException {
         RedisConnection open = connection;
         if (open == null) {
-            open = new RedisConnection(ports.get(node).host(), ports.get(node).port(), login, READ_TIMEOUT);
+            open = new RedisConnection(ports.get(nodeIndex).host(), ports.get(nodeIndex).port(), login, READ_TIMEOUT);
             connection = open;
             database = 0;
             selectable.clear();
@@ -224,7 +224,7 @@ public final class TargetSession implements AutoCloseable {
     }
 
     private RedisConnection connectionFor(List<TargetCommand> commands) throws IOException, CommandFailed {
-        RedisConnection open = opened();
+        RedisConnection open = ensureConnected();
         // Try each database before the pipeline. If a SELECT failed inside the pipeline, the following commands would
         // run in the wrong database.
         for (TargetCommand command : commands) {
@@ -261,10 +261,10 @@ public final class TargetSession implements AutoCloseable {
         });
     }
 
-    private static Reply checked(Reply reply) throws CommandFailed {
+    private static Reply throwIfFatal(Reply reply) throws CommandFailed {
         if (reply instanceof Reply.Failure failure && failure.code().equals("DISKFULL")) {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster has no disk space for more keys: " + failure.text());
-        } else if (reply instanceof Reply.Failure failure && FORBIDDEN.contains(failure.code())) {
+        } else if (reply instanceof Reply.Failure failure && PERMISSION_ERRORS.contains(failure.code())) {
             throw forbidden(failure.text());
         }
         return reply;
@@ -278,7 +278,7 @@ public final class TargetSession implements AutoCloseable {
     }
 
     private static boolean isTemporary(Reply reply) {
-        return reply instanceof Reply.Failure failure && TEMPORARY.contains(failure.code());
+        return reply instanceof Reply.Failure failure && TEMPORARY_ERRORS.contains(failure.code());
     }
 
     /// Returns whether the node has too many connections. The node then sends this error instead of the first
@@ -292,25 +292,25 @@ public final class TargetSession implements AutoCloseable {
     }
 
     /// Waits before a retry, with exponential backoff. Throws if no command has succeeded within the timeout.
-    private void pauseAfter(Reply error, boolean hasProgressed) throws CommandFailed, InterruptedException {
+    private void backOff(Reply error, boolean hasProgressed) throws CommandFailed, InterruptedException {
         if (hasProgressed || pauseMillis == 0) {
             failingSinceNanos = System.nanoTime();
             pauseMillis = PAUSE_MILLIS_FIRST;
-        } else if (System.nanoTime() - failingSinceNanos > patience.toNanos()) {
+        } else if (System.nanoTime() - failingSinceNanos > retryTimeout.toNanos()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the cluster has executed no command within --timeout; the last error was " + Words.text(error));
         }
-        if (connection != null && error instanceof Reply.Failure failure && OF_ONE_NODE.contains(failure.code())) {
-            moveOn();
+        if (connection != null && error instanceof Reply.Failure failure && NODE_LOCAL_ERRORS.contains(failure.code())) {
+            switchNode();
         }
         Pause.millis(pauseMillis);
         pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
     }
 
-    private void moveOn() {
+    private void switchNode() {
         close();
-        node = (node + 1) % ports.size();
+        nodeIndex = (nodeIndex + 1) % ports.size();
     }
 
     @Override

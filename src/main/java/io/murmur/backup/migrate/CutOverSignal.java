@@ -31,18 +31,18 @@ final class CutOverSignal {
     /// Also discards any earlier input. Such input need not come from the user: if standard input was closed, its
     /// descriptor can refer to a file that the JVM has opened.
     String prompt() {
-        readsLineEnd();
+        consumeLineBreak();
         return isGiven ? "" : " To cut over, press Enter or create the file " + file;
     }
 
     boolean isGiven() {
-        isGiven = isGiven || readsLineEnd() || Files.exists(file);
+        isGiven = isGiven || consumeLineBreak() || Files.exists(file);
         return isGiven;
     }
 
     /// Consumes the available input, and returns whether it contains a line break. This method must not block,
     /// because the shell stops a background job that waits for terminal input.
-    private boolean readsLineEnd() {
+    private boolean consumeLineBreak() {
         try {
             boolean found = false;
             for (int left = input.available(); left > 0; left -= BLOCK_BYTES) {

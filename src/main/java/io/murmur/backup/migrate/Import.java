@@ -27,7 +27,7 @@ public record Import(TargetCluster cluster, ImportSettings settings, ImportOutpu
     public void fromServer(SourceUrl url, InputStream input) throws CommandFailed, InterruptedException, IOException {
         try (TargetSession session = cluster.session()) {
             KeyImport keys = new KeyImport(cluster, session, settings, output);
-            try (SourceServers redis = SourceServers.find(url, output::say);
+            try (SourceServers redis = SourceServers.find(url, output::printLine);
                     ServerImport running = new ServerImport(redis, keys, settings, output)) {
                 running.run(new CutOverSignal(settings.cutOver(), input));
             }
@@ -39,7 +39,7 @@ public record Import(TargetCluster cluster, ImportSettings settings, ImportOutpu
             Snapshot snapshot = new Snapshot(path, file);
             keys.survey(path, snapshot);
             if (!snapshot.hasChecksum()) {
-                output.say("The file has no checksum, so damage within its values cannot be detected.");
+                output.printLine("The file has no checksum, so damage within its values cannot be detected.");
             }
             if (keys.mayLoad()) {
                 keys.load(snapshot, (_, _) -> {});

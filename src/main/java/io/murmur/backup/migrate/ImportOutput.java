@@ -20,7 +20,7 @@ public final class ImportOutput {
     record Document(
             Survey.@Nullable Report report,
             @Nullable LoadResult load,
-            @Nullable Followed cutOver,
+            @Nullable CutOverResult cutOver,
             Comparison.@Nullable Result comparison,
             @Nullable String error) {}
 
@@ -28,12 +28,12 @@ public final class ImportOutput {
     ///
     /// @param millis the time from the start of the cut-over until the cluster had every write
     /// @param skipped the changes that were left out because they did not fit
-    record Followed(long changes, long millis, List<Findings.Finding> skipped) {}
+    record CutOverResult(long changes, long millis, List<Findings.Finding> skipped) {}
 
     private final ProgressLine progress;
     private Survey.@Nullable Report report;
     private @Nullable LoadResult load;
-    private @Nullable Followed followed;
+    private @Nullable CutOverResult cutOverResult;
     private Comparison.@Nullable Result comparison;
 
     public ImportOutput(PrintWriter out, boolean isTerminal) {
@@ -45,42 +45,42 @@ public final class ImportOutput {
     }
 
     public Document document(@Nullable String error) {
-        return new Document(report, load, followed, comparison, error);
+        return new Document(report, load, cutOverResult, comparison, error);
     }
 
-    public void say(String line) {
-        progress.say(line);
+    public void printLine(String line) {
+        progress.printLine(line);
     }
 
     private static String keys(long count) {
         return String.format(Locale.ROOT, count == 1 ? "%,d key" : "%,d keys", count);
     }
 
-    private void sayIfAny(long count, String text) {
+    private void printIfAny(long count, String text) {
         if (count > 0) {
-            say("  " + keys(count) + " " + text);
+            printLine("  " + keys(count) + " " + text);
         }
     }
 
     private void list(String heading, List<Findings.Finding> findings) {
-        Findings.print(heading, findings, this::say);
+        Findings.print(heading, findings, this::printLine);
     }
 
-    void surveyed(String source, Survey.Report found, FitReport fit) {
+    void printSurvey(String source, Survey.Report found, FitReport fit) {
         report = found;
-        say(source + " has " + keys(found.fittingKeys()) + " to import.");
-        found.fitting().forEach((namespace, count) -> sayIfAny(count, "for the namespace " + namespace));
+        printLine(source + " has " + keys(found.fittingKeys()) + " to import.");
+        found.fitting().forEach((namespace, count) -> printIfAny(count, "for the namespace " + namespace));
         fit.print();
         list("These keys already exist:", found.existing());
     }
 
     void loaded(LoadResult result, long sinceNanos) {
         load = result;
-        say(String.format(Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
-        sayIfAny(result.existed(), "left unchanged in the cluster");
-        sayIfAny(result.expired() - (report == null ? 0 : report.expired()), "expired since the check");
-        sayIfAny(result.refused(), "refused:");
-        result.refusals().forEach(one -> say("      " + one.printable()));
+        printLine(String.format(Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
+        printIfAny(result.existed(), "left unchanged in the cluster");
+        printIfAny(result.expired() - (report == null ? 0 : report.expired()), "expired since the check");
+        printIfAny(result.refused(), "refused:");
+        result.refusals().forEach(refusal -> printLine("      " + refusal.printable()));
     }
 
     private static long millisSince(long nanos) {
@@ -88,25 +88,25 @@ public final class ImportOutput {
     }
 
     void cutOver(long changes, long sinceNanos, List<Findings.Finding> skipped) {
-        followed = new Followed(changes, millisSince(sinceNanos), skipped);
-        say(String.format(
+        cutOverResult = new CutOverResult(changes, millisSince(sinceNanos), skipped);
+        printLine(String.format(
                 Locale.ROOT,
                 "Cut over in %,d ms, after %,d %s. Point the clients at Murmur now.",
-                followed.millis(),
+                cutOverResult.millis(),
                 changes,
                 changes == 1 ? "change" : "changes"));
         list("These changes did not fit, and were left out:", skipped);
     }
 
-    void compared(Comparison.Result result) {
+    void printComparison(Comparison.Result result) {
         comparison = result;
-        say("Compared with Redis: " + keys(result.equal()) + " with equal values and expiry times.");
-        sayIfAny(result.equalInLength(), "too large to compare, with equal lengths and expiry times");
-        sayIfAny(result.changedSince(), "expired, or written in the cluster since the import");
-        sayIfAny(result.onlyInCluster(), "only in the cluster, which was not empty before the import");
+        printLine("Compared with Redis: " + keys(result.equal()) + " with equal values and expiry times.");
+        printIfAny(result.equalInLength(), "too large to compare, with equal lengths and expiry times");
+        printIfAny(result.changedSince(), "expired, or written in the cluster since the import");
+        printIfAny(result.onlyInCluster(), "only in the cluster, which was not empty before the import");
         list("These keys differ:", result.differences());
         if (!result.isCertain() && !result.differences().isEmpty()) {
-            say("Not all writes to the cluster could be tracked, so these may be writes of its clients.");
+            printLine("Not all writes to the cluster could be tracked, so these may be writes of its clients.");
         }
     }
 }

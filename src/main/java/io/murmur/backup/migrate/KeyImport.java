@@ -39,7 +39,7 @@ final class KeyImport {
         this.settings = settings;
         this.output = output;
         this.fit = new Fit(cluster, session, settings.usesNamespaces());
-        this.fitReport = new FitReport(fit, settings.fit(), output::say);
+        this.fitReport = new FitReport(fit, settings.fit(), output::printLine);
         this.survey = new Survey(cluster, session, fitReport);
     }
 
@@ -63,7 +63,7 @@ final class KeyImport {
             output.progress().show(() -> String.format(Locale.ROOT, "Checking: %,d keys", survey.entries()));
         });
         report = survey.report();
-        output.surveyed(name, report, fitReport);
+        output.printSurvey(name, report, fitReport);
     }
 
     /// Returns whether to load the keys after the survey. Returns false for a dry run.
@@ -82,7 +82,7 @@ final class KeyImport {
             throw new CommandFailed(ExitCode.FAILURE, "nothing was imported, because " + String.join("; and ", advice));
         } else if (settings.isDryRun()) {
             warnIfOldValuesRemain(found);
-            output.say("This was a dry run. Nothing was written.");
+            output.printLine("This was a dry run. Nothing was written.");
         }
         return !settings.isDryRun();
     }
@@ -114,7 +114,7 @@ final class KeyImport {
     /// Warns that `--replace` does not apply to skipped keys, because the user may expect no old value to remain.
     private void warnIfOldValuesRemain(Survey.Report found) {
         if (settings.replaces() && !found.unfit().isEmpty() && !isTargetEmpty()) {
-            output.say("Existing values of the skipped keys stay unchanged in the cluster, even with --replace.");
+            output.printLine("Existing values of the skipped keys stay unchanged in the cluster, even with --replace.");
         }
     }
 

@@ -58,13 +58,13 @@ final class ServerImport implements AutoCloseable {
         }
         WriteStop stop = settings.cutOver().stopsWrites() ? new WriteStop(redis.all()) : null;
         if (!keys.isTargetEmpty() && !settings.isDryRun()) {
-            destination.noteEarlierKeys();
+            destination.recordPreexistingKeys();
         }
         long sinceNanos = System.nanoTime();
         String refusal = settings.scans() ? null : startLinks();
         if (refusal != null) {
             closeLinks();
-            output.say(refusal);
+            output.printLine(refusal);
             if (settings.cutOver().isGiven()) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
@@ -83,7 +83,7 @@ final class ServerImport implements AutoCloseable {
     private @Nullable String startLinks() throws IOException, CommandFailed, InterruptedException {
         Path spool = Objects.requireNonNullElse(settings.spool(), Path.of(System.getProperty("java.io.tmpdir")));
         for (SourceServer server : redis.all()) {
-            output.say("Asking " + server + " for a snapshot.");
+            output.printLine("Asking " + server + " for a snapshot.");
             links.add(new ReplicationLink(server, spool));
             String refusal = links.getLast().start();
             if (refusal != null) {
@@ -96,7 +96,7 @@ final class ServerImport implements AutoCloseable {
         return null;
     }
 
-    private static KeySource joined(List<? extends KeySource> sources) {
+    private static KeySource concat(List<? extends KeySource> sources) {
         return sink -> {
             for (KeySource source : sources) {
                 source.forEach(sink);
@@ -105,16 +105,16 @@ final class ServerImport implements AutoCloseable {
     }
 
     private void scan() throws CommandFailed, InterruptedException {
-        output.say("Copying with SCAN and DUMP. Changes are not followed, so no client should write to Redis.");
+        output.printLine("Copying with SCAN and DUMP. Changes are not followed, so no client should write to Redis.");
         List<SourceKeys> sources = new ArrayList<>();
         for (SourceServer server : redis.all()) {
             sources.add(new SourceKeys(server));
         }
-        keys.survey(redis.toString(), joined(sources));
+        keys.survey(redis.toString(), concat(sources));
         if (keys.mayLoad()) {
-            keys.load(joined(sources), (_, _) -> {});
+            keys.load(concat(sources), (_, _) -> {});
             clientWrites.listen(keys.cluster());
-            clientWrites.record();
+            clientWrites.startRecording();
             requireEqual(compare());
             redis.requireSameSlots();
             redis.requireUpToDate();
@@ -126,27 +126,27 @@ final class ServerImport implements AutoCloseable {
             throws CommandFailed, InterruptedException, IOException {
         FailoverCheck failovers = new FailoverCheck(redis);
         List<Snapshot> snapshots = awaitSnapshots();
-        keys.survey(redis.toString(), joined(snapshots));
+        keys.survey(redis.toString(), concat(snapshots));
         if (!keys.mayLoad()) {
             return;
         }
-        keys.load(joined(snapshots), destination::note);
+        keys.load(concat(snapshots), destination::trackKey);
         List<Follower> followers = new ArrayList<>();
         for (int i = 0; i < links.size(); i++) {
             links.get(i).dropSnapshot();
             followers.add(
                     new Follower(links.get(i), snapshots.get(i).streamDatabase(), destination, links.size() == 1));
         }
-        CutOver cutOver = new CutOver(followers, sinceNanos, output.progress(), output::say);
+        CutOver cutOver = new CutOver(followers, sinceNanos, output.progress(), output::printLine);
         cutOver.followUntil(() -> true);
-        output.say("The cluster has caught up with Redis, and follows its changes." + signal.prompt());
+        output.printLine("The cluster has caught up with Redis, and follows its changes." + signal.prompt());
         cutOver.followUntil(signal::isGiven);
         failovers.requireNone();
         clientWrites.listen(keys.cluster());
         cutOver.followUntil(() -> true);
         long pauseNanos = System.nanoTime();
         cutOver.finish(stop, failovers);
-        clientWrites.record();
+        clientWrites.startRecording();
         output.cutOver(cutOver.changes(), pauseNanos, destination.skipped());
         Comparison.Result result = compare();
         failovers.requireNone();
@@ -159,7 +159,7 @@ final class ServerImport implements AutoCloseable {
         }
         requireEqual(result);
         if (stop == null) {
-            output.say(
+            output.printLine(
                     "Redis still accepts writes, and the cluster does not get them. Check that no client uses Redis.");
         } else {
             stop.requireInForce();
@@ -181,7 +181,7 @@ final class ServerImport implements AutoCloseable {
 
     private Comparison.Result compare() throws CommandFailed, InterruptedException {
         Comparison.Result result = new Comparison(destination, clientWrites, output.progress()).run(redis);
-        output.compared(result);
+        output.printComparison(result);
         return result;
     }
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /// writing. Not thread-safe.
 final class Survey {
 
-    private static final int KEYS_AT_ONCE = 1_000;
+    private static final int LOOKUP_BATCH_KEYS = 1_000;
 
     /// The result of the survey.
     ///
@@ -48,7 +48,7 @@ final class Survey {
     private final BitSet usedDatabases = new BitSet();
     private final Map<String, Long> fitting = new TreeMap<>();
     private final Findings existing = new Findings();
-    private final List<Key> unasked = new ArrayList<>();
+    private final List<Key> pendingLookups = new ArrayList<>();
     private long entries;
 
     Survey(TargetCluster cluster, TargetSession session, FitReport fit) throws CommandFailed, InterruptedException {
@@ -81,16 +81,16 @@ final class Survey {
         }
         fitting.merge(cluster.namespaceOf(key.key()).name(), 1L, Long::sum);
         if (usedDatabases.get(key.key().database())) {
-            unasked.add(key.key());
+            pendingLookups.add(key.key());
         }
-        if (unasked.size() >= KEYS_AT_ONCE) {
-            askForExisting();
+        if (pendingLookups.size() >= LOOKUP_BATCH_KEYS) {
+            lookUpPendingKeys();
         }
     }
 
-    private void askForExisting() throws CommandFailed, InterruptedException {
-        session.existing(unasked).forEach(key -> existing.add("a key that the cluster has already", key.toString()));
-        unasked.clear();
+    private void lookUpPendingKeys() throws CommandFailed, InterruptedException {
+        session.existing(pendingLookups).forEach(key -> existing.add("a key that the cluster has already", key.toString()));
+        pendingLookups.clear();
     }
 
     /// Returns the number of entries added so far.
@@ -99,7 +99,7 @@ final class Survey {
     }
 
     Report report() throws CommandFailed, InterruptedException {
-        askForExisting();
+        lookUpPendingKeys();
         return new Report(
                 new TreeMap<>(fitting),
                 fit.expired(),

@@ -17,7 +17,7 @@ final class MissingNamespaces {
     ///
     /// @param sources the namespaces of the backup from which keys are restored
     /// @throws CommandFailed with a message that lists the commands to create the missing namespaces
-    static void refuse(List<ClusterState.Namespace> sources, Selection selection, TargetCluster cluster)
+    static void failIfMissing(List<ClusterState.Namespace> sources, Selection selection, TargetCluster cluster)
             throws CommandFailed {
         String commands = commandsFor(sources, selection, cluster);
         if (!commands.isEmpty()) {
@@ -30,7 +30,7 @@ final class MissingNamespaces {
 
     /// Prints the missing namespaces that have nothing to restore. They do not stop the restore, but clients may
     /// still expect them.
-    static void mention(
+    static void printIfMissing(
             List<ClusterState.Namespace> empty, Selection selection, TargetCluster cluster, PrintWriter out) {
         String commands = commandsFor(empty, selection, cluster);
         if (!commands.isEmpty()) {
@@ -43,11 +43,11 @@ final class MissingNamespaces {
             List<ClusterState.Namespace> sources, Selection selection, TargetCluster cluster) {
         StringBuilder commands = new StringBuilder();
         for (ClusterState.Namespace source : sources) {
-            String name = selection.expectedFor(source.name());
+            String name = selection.expectedNamespaceFor(source.name());
             if (cluster.namespaces().stream()
                     .noneMatch(namespace -> namespace.name().equals(name))) {
                 commands.append("  bin/murmur plan namespace ").append(name);
-                source.planWords().stream()
+                source.planArguments().stream()
                         .filter(word -> word.contains("="))
                         .forEach(word -> commands.append(' ').append(quoted(word)));
                 // Commit after each namespace, because a plan can change only one namespace.

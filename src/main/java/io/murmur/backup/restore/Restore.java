@@ -51,7 +51,7 @@ public record Restore(
                     keys.namespaces().stream().filter(survey::hasKeysOf).toList();
             refuseMissing(sources);
             if (selection.hasWholeNamespaces() && !settings.allowsDefault()) {
-                MissingNamespaces.mention(keys.namespaces(), selection, cluster, out);
+                MissingNamespaces.printIfMissing(keys.namespaces(), selection, cluster, out);
             }
             List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey);
             UserRestore users = planUsers(session, isSameCluster);
@@ -91,15 +91,15 @@ public record Restore(
 
     private void refuseMissing(List<ClusterState.Namespace> sources) throws CommandFailed {
         if (!settings.allowsDefault()) {
-            MissingNamespaces.refuse(sources, keys.selection(), cluster);
+            MissingNamespaces.failIfMissing(sources, keys.selection(), cluster);
         }
     }
 
     /// Reads and checks all selected keys, and prints what the restore would do with them. A dry run also compares
     /// them with the existing keys.
     private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
-        Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::say));
-        DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::say));
+        Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::printLine));
+        DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::printLine));
         try {
             keys.forEach((source, key) -> {
                 if (survey.add(source, key) && settings.isDryRun()) {
@@ -184,7 +184,7 @@ public record Restore(
             });
             LoadResult result = loader.finish();
             if (result.keys() > 0) {
-                progress.say("Restored " + KeyNames.count(result.loaded(), "fence")
+                progress.printLine("Restored " + KeyNames.count(result.loaded(), "fence")
                         + (result.existed() == 0 ? "." : "; " + result.existed() + " more " + (result.existed() == 1 ? "is" : "are") + " higher in the cluster."));
             }
             return result;
@@ -195,7 +195,7 @@ public record Restore(
 
     private LoadResult load(Survey survey) throws IOException, CommandFailed, InterruptedException {
         long expected = survey.keys() - survey.misfits();
-        SkippedKeys skipped = new SkippedKeys(settings, progress::say);
+        SkippedKeys skipped = new SkippedKeys(settings, progress::printLine);
         try (KeyLoader loader = new KeyLoader(cluster, settings.replaces(), skipped::add)) {
             try {
                 keys.forEach((source, key) -> {
@@ -207,10 +207,10 @@ public record Restore(
                 return loader.finish();
             } finally {
                 // Print the counts even after a failure, so that the user knows that the cluster has changed.
-                progress.say("Restored " + KeyNames.count(loader.progress().loaded()) + ".");
+                progress.printLine("Restored " + KeyNames.count(loader.progress().loaded()) + ".");
                 long expired = loader.progress().expired() - survey.expired();
                 if (expired > 0) {
-                    progress.say(KeyNames.count(expired) + " expired since the check.");
+                    progress.printLine(KeyNames.count(expired) + " expired since the check.");
                 }
                 skipped.print();
             }

@@ -62,7 +62,7 @@ public record Selection(Kind kind, List<String> namespaces, Value from, Value to
     /// Returns the namespace that the cluster must have for the keys from the given namespace of the backup.
     /// Returns [#DEFAULT] if a new prefix moves the keys out of their namespace. Such keys go to whichever
     /// namespace their new names select.
-    String expectedFor(String namespace) {
+    String expectedNamespaceFor(String namespace) {
         if (from.equals(to)) {
             return namespace;
         } else if (kind == Kind.NAMESPACE) {

@@ -25,7 +25,7 @@ final class Survey {
     private final FitReport report;
     /// The number of keys that would be loaded, for each route.
     private final Map<Route, Long> routes = new LinkedHashMap<>();
-    private final Set<ClusterState.Namespace> fenced = new HashSet<>();
+    private final Set<ClusterState.Namespace> namespacesWithFences = new HashSet<>();
     private long keys;
     private long fences;
 
@@ -48,7 +48,7 @@ final class Survey {
     }
 
     void addFence(ClusterState.Namespace source, DumpedKey fence) {
-        fenced.add(source);
+        namespacesWithFences.add(source);
         if (keepsFence(fence)) {
             fences++;
         } else {
@@ -81,7 +81,7 @@ final class Survey {
 
     /// Returns whether any selected key or fence comes from this namespace.
     boolean hasKeysOf(ClusterState.Namespace source) {
-        return fenced.contains(source)
+        return namespacesWithFences.contains(source)
                 || routes.keySet().stream().anyMatch(route -> route.from().equals(source));
     }
 

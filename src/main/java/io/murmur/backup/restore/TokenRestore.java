@@ -39,7 +39,7 @@ public record TokenRestore(long token, List<Long> groups) {
             ClusterState backup, boolean isSameCluster, TargetCluster cluster, TargetSession session, PrintWriter out)
             throws CommandFailed, InterruptedException {
         long token = highest(backup);
-        if (token > 0 && session.send(0, "KV.BACKUP", "LAYOUT") instanceof Reply.Listing reply) {
+        if (token > 0 && session.send(0, "KV.BACKUP", "LAYOUT") instanceof Reply.Array reply) {
             Layout layout = Layout.of(reply);
             if (layout.hasFenceBackups()) {
                 return new TokenRestore(
@@ -62,9 +62,9 @@ public record TokenRestore(long token, List<Long> groups) {
                 .map(group -> new TargetCommand(0, Words.request("KV.BACKUP", "RAISE", group, token)))
                 .toList();
         boolean isCertain = true;
-        for (TargetSession.Answer answer : session.sendAll(commands)) {
-            isCertain &= !(answer.reply() instanceof Reply.Null);
-            if (answer.reply() instanceof Reply.Failure failure) {
+        for (TargetSession.Result result : session.sendAll(commands)) {
+            isCertain &= !(result.reply() instanceof Reply.Null);
+            if (result.reply() instanceof Reply.Failure failure) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         "the restore is incomplete: the cluster has not raised its fencing tokens: " + failure.text());

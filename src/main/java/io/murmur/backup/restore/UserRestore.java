@@ -20,7 +20,7 @@ final class UserRestore {
     private static final String DEFAULT = "default";
 
     /// The text by which to recognize the error for a user that is defined in the node's configuration.
-    private static final String CONFIGURED = "murmur.access.users";
+    private static final String CONFIGURED_USER_ERROR = "murmur.access.users";
 
     private final TargetSession session;
     /// The users that differ from the backup, and stay unchanged because `--replace` was not given.
@@ -43,7 +43,7 @@ final class UserRestore {
                 return;
             } else if (present.containsKey(name) && !replaces) {
                 kept.add(name);
-            } else if (isOpen(rules) && !isOpen(present.getOrDefault(name, rules))) {
+            } else if (needsNoPassword(rules) && !needsNoPassword(present.getOrDefault(name, rules))) {
                 keptProtected.add(name);
             } else {
                 changes.put(name, rules);
@@ -57,7 +57,7 @@ final class UserRestore {
         }
     }
 
-    private static boolean isOpen(List<String> rules) {
+    private static boolean needsNoPassword(List<String> rules) {
         return rules.contains("on") && rules.contains("nopass");
     }
 
@@ -108,7 +108,7 @@ final class UserRestore {
                     .toArray();
             if (!(session.send(0, words) instanceof Reply.Failure failure)) {
                 restored++;
-            } else if (failure.text().contains(CONFIGURED)) {
+            } else if (failure.text().contains(CONFIGURED_USER_ERROR)) {
                 out.println(
                         "The user " + user.getKey() + " is set in the configuration of the node, and stays as it is.");
             } else {

@@ -9,7 +9,7 @@ import io.murmur.backup.archive.MissingArchive;
 import io.murmur.backup.export.ClusterReader;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.ProgressLine;
-import io.murmur.storage.Backup;
+import io.murmur.storage.OfflineCopy;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
@@ -100,7 +100,7 @@ record BackupActions(CommandLine command) {
                     "the directory " + directory.toAbsolutePath().normalize()
                             + " does not exist. Check the path, and that its volume is mounted");
         } else if (directory != null && !Archive.isIn(directory)) {
-            report(Backup.verify(directory), directory);
+            report(OfflineCopy.verify(directory), directory);
             return;
         }
         try (Archive archive = opener.open(target)) {
@@ -120,17 +120,17 @@ record BackupActions(CommandLine command) {
 
     /// Copies the data directory of a stopped node, and verifies the copy.
     void copy(Path dataDirectory, Path destination) throws IOException, CommandFailed {
-        report(Backup.copy(dataDirectory, destination), destination);
+        report(OfflineCopy.copy(dataDirectory, destination), destination);
     }
 
-    private void report(Backup.Outcome outcome, Path copy) throws CommandFailed {
+    private void report(OfflineCopy.Outcome outcome, Path copy) throws CommandFailed {
         switch (outcome) {
-            case Backup.Outcome.Whole(Backup.Summary summary) -> command.getOut().println(describe(summary, copy));
-            case Backup.Outcome.Refused(String message) -> throw new CommandFailed(ExitCode.REFUSED, message);
+            case OfflineCopy.Outcome.Intact(OfflineCopy.Summary summary) -> command.getOut().println(describe(summary, copy));
+            case OfflineCopy.Outcome.Refused(String message) -> throw new CommandFailed(ExitCode.REFUSED, message);
         }
     }
 
-    private static String describe(Backup.Summary summary, Path copy) {
+    private static String describe(OfflineCopy.Summary summary, Path copy) {
         return String.format(
                 Locale.ROOT,
                 "%s is a complete copy of node %s: %d files, %.1f MiB",

@@ -1,7 +1,7 @@
 package io.murmur.cli.backup;
 
 import io.murmur.backup.export.ClusterReader;
-import io.murmur.backup.export.Pace;
+import io.murmur.backup.export.ReadThrottle;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.cli.command.NodeAddressOptions;
@@ -35,7 +35,7 @@ public final class ReadOptions {
             throw new CommandFailed(ExitCode.USAGE, "--max-rate must be 0 or a positive number");
         }
         try (NodeClient node = servers.open()) {
-            return new ClusterReader(TargetCluster.of(node, progress::say), new Pace(rate, progress));
+            return new ClusterReader(TargetCluster.of(node, progress::printLine), new ReadThrottle(rate, progress));
         }
     }
 }

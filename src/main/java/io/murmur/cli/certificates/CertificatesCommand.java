@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class CertificatesCommand implements Callable<Integer> {
 
-    private static final Duration LASTS = Duration.ofDays(825);
+    private static final Duration VALIDITY = Duration.ofDays(825);
     private static final String AUTHORITY = "authority";
     private static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.1");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,59}");
@@ -67,7 +67,7 @@ public final class CertificatesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed, IOException {
-        KeyFolder files = new KeyFolder(folder);
+        CertificateDirectory files = new CertificateDirectory(folder);
         if (renew) {
             renew(files);
             return ExitCode.OK;
@@ -79,26 +79,26 @@ public final class CertificatesCommand implements Callable<Integer> {
         } else {
             authority = CertificateAuthority.create("Murmur authority");
             files.write(AUTHORITY, authority.own());
-            say(files, AUTHORITY, " signs all others");
+            print(files, AUTHORITY, " signs all others");
         }
         boolean isNew = false;
         for (Map.Entry<String, List<String>> entry : hosts.entrySet()) {
             String name = entry.getKey();
             if (files.has(name)) {
-                say(files, name, " exists and was not changed" + lack(files, name, entry.getValue()));
+                print(files, name, " exists and was not changed" + describeMissingHosts(files, name, entry.getValue()));
             } else {
-                OwnKey own = authority.issue(name, entry.getValue(), LASTS);
+                OwnKey own = authority.issue(name, entry.getValue(), VALIDITY);
                 files.write(name, own);
                 isNew = true;
-                say(
+                print(
                         files,
                         name,
                         (entry.getValue().isEmpty() ? " for a client" : " for " + String.join(", ", entry.getValue()))
-                                + ", until " + endOf(own.certificate()));
+                                + ", until " + expiryDateOf(own.certificate()));
             }
         }
         if (isNew) {
-            say("Each node needs " + AUTHORITY + ".pem and its own two files. Only the owner of a key file can read it,"
+            print("Each node needs " + AUTHORITY + ".pem and its own two files. Only the owner of a key file can read it,"
             + " so give it to the user that runs the node (chown).");
         }
         return ExitCode.OK;
@@ -106,10 +106,10 @@ public final class CertificatesCommand implements Callable<Integer> {
 
     /// Describes the requested hosts that an existing certificate does not cover. Returns the end of a message, or
     /// an empty string if the certificate covers all hosts.
-    private static String lack(KeyFolder files, String name, List<String> hosts) throws IOException {
+    private static String describeMissingHosts(CertificateDirectory files, String name, List<String> hosts) throws IOException {
         X509Certificate certificate = OwnKey.readCertificate(files.certificate(name));
         List<String> lacking = hosts.stream()
-                .filter(host -> new NodeHosts(List.of(host)).objection(certificate, host) != null)
+                .filter(host -> new NodeHosts(List.of(host)).rejectionReason(certificate, host) != null)
                 .toList();
         return lacking.isEmpty()
                 ? ""
@@ -117,9 +117,9 @@ public final class CertificatesCommand implements Callable<Integer> {
                         + " away first";
     }
 
-    private void renew(KeyFolder files) throws CommandFailed, IOException {
+    private void renew(CertificateDirectory files) throws CommandFailed, IOException {
         if (!nodes.isEmpty() || !clients.isEmpty()) {
-            throw wrong("--renew takes no names: it renews all certificates in " + folder
+            throw usageError("--renew takes no names: it renews all certificates in " + folder
                     + ". For another name or host run the command without it");
         }
         if (!Files.isDirectory(folder) || !files.has(AUTHORITY)) {
@@ -131,50 +131,50 @@ public final class CertificatesCommand implements Callable<Integer> {
                 files.names().stream().filter(name -> !name.equals(AUTHORITY)).toList();
         CertificateAuthority authority = new CertificateAuthority(files.read(AUTHORITY));
         X509Certificate before = authority.own().certificate();
-        boolean isEnding =
-                before.getNotAfter().toInstant().isBefore(Instant.now().plus(LASTS));
-        if (names.isEmpty() && !isEnding) {
+        boolean isExpiring =
+                before.getNotAfter().toInstant().isBefore(Instant.now().plus(VALIDITY));
+        if (names.isEmpty() && !isExpiring) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     folder + " has no certificate to renew; copy those of the nodes there, without their keys");
         }
-        if (isEnding) {
+        if (isExpiring) {
             authority = authority.renewed();
             files.replace(AUTHORITY, authority.own().certificate());
-            say(files, AUTHORITY, " renewed, until " + endOf(authority.own().certificate()));
+            print(files, AUTHORITY, " renewed, until " + expiryDateOf(authority.own().certificate()));
         }
         for (String name : names) {
             renew(name, authority, files);
         }
-        say("The keys are the same. Copy each file over the one that its node has: the node uses it for new connections"
+        print("The keys are the same. Copy each file over the one that its node has: the node uses it for new connections"
                 + " within 10 s, without a restart.");
-        if (isEnding) {
-            say("Copy " + AUTHORITY + ".pem to all nodes and clients before " + endOf(before)
+        if (isExpiring) {
+            print("Copy " + AUTHORITY + ".pem to all nodes and clients before " + expiryDateOf(before)
                     + ", in any order: the old and the new one accept the same certificates.");
         }
     }
 
-    private void renew(String name, CertificateAuthority authority, KeyFolder files) throws IOException {
+    private void renew(String name, CertificateAuthority authority, CertificateDirectory files) throws IOException {
         X509Certificate before = OwnKey.readCertificate(files.certificate(name));
         if (authority.hasSigned(before)) {
-            X509Certificate renewed = authority.renew(before, LASTS);
+            X509Certificate renewed = authority.renew(before, VALIDITY);
             files.replace(name, renewed);
-            say(files, name, " renewed, until " + endOf(renewed));
+            print(files, name, " renewed, until " + expiryDateOf(renewed));
         } else {
-            say(files, name, " is signed by another authority and was not renewed");
+            print(files, name, " is signed by another authority and was not renewed");
         }
     }
 
-    private static LocalDate endOf(X509Certificate certificate) {
+    private static LocalDate expiryDateOf(X509Certificate certificate) {
         return LocalDate.ofInstant(certificate.getNotAfter().toInstant(), ZoneOffset.UTC);
     }
 
-    private void say(KeyFolder files, String name, String what) {
-        say(files.certificate(name) + what);
+    private void print(CertificateDirectory files, String name, String what) {
+        print(files.certificate(name) + what);
     }
 
-    private void say(String sentence) {
-        spec.commandLine().getOut().println(sentence);
+    private void print(String message) {
+        spec.commandLine().getOut().println(message);
     }
 
     /// Parses the arguments into the list of hosts for each certificate name. The list of a client is empty.
@@ -185,7 +185,7 @@ public final class CertificatesCommand implements Callable<Integer> {
             List<String> own = new ArrayList<>(List.of(parts[parts.length - 1].split(",")));
             if (parts.length < 2
                     || !own.stream().allMatch(host -> HOST.matcher(host).matches())) {
-                throw wrong("\"" + node
+                throw usageError("\"" + node
                         + "\" must be a name and a host, such as n0=10.0.0.1 or n0=db0.example.org,10.0.0.1");
             }
             THIS_MACHINE.stream().filter(host -> !own.contains(host)).forEach(own::add);
@@ -193,23 +193,23 @@ public final class CertificatesCommand implements Callable<Integer> {
         }
         clients.forEach(client -> add(client, List.of(), hosts));
         if (hosts.isEmpty()) {
-            throw wrong("Name at least one node, such as n0=10.0.0.1, or use --client NAME");
+            throw usageError("Name at least one node, such as n0=10.0.0.1, or use --client NAME");
         }
         return hosts;
     }
 
     private void add(String name, List<String> own, Map<String, List<String>> hosts) {
         if (!NAME.matcher(name).matches() || name.equals(AUTHORITY) || name.endsWith("-key")) {
-            throw wrong("\"" + name
+            throw usageError("\"" + name
                     + "\" cannot be the name of a file here: use letters, digits, dots, dashes and underscores."
                     + " The name " + AUTHORITY + " and names that end in -key are reserved");
         }
         if (hosts.put(name, own) != null) {
-            throw wrong(name + " is given twice; each certificate needs a unique name");
+            throw usageError(name + " is given twice; each certificate needs a unique name");
         }
     }
 
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
+    private ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -3,7 +3,7 @@ package io.murmur.cli.command;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.node.configuration.BadSettings;
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -28,11 +28,11 @@ public final class ErrorMessages implements IExecutionExceptionHandler {
                 yield failed.exitCode();
             }
             case BadSettings bad -> {
-                complain(bad.problems(), err);
+                printProblems(bad.problems(), err);
                 yield ExitCode.USAGE;
             }
             case IOException cause -> {
-                err.println("murmur: " + FileTrouble.sentence(cause));
+                err.println("murmur: " + FileErrors.describe(cause));
                 yield ExitCode.FAILURE;
             }
             default -> {
@@ -44,7 +44,7 @@ public final class ErrorMessages implements IExecutionExceptionHandler {
         };
     }
 
-    private static void complain(List<String> problems, PrintWriter err) {
+    private static void printProblems(List<String> problems, PrintWriter err) {
         if (problems.size() == 1) {
             err.println("murmur: bad configuration: " + problems.getFirst());
             return;

@@ -28,14 +28,14 @@ public final class LoginOptions {
     /// The standard location of a node's configuration, as in `src/docs/installation.md` and on Kubernetes.
     private static final Path INSTALLED = Path.of("/etc/murmur/murmur.conf");
 
-    private static final String VARIABLE = "MURMUR_PASSWORD";
+    private static final String PASSWORD_VARIABLE = "MURMUR_PASSWORD";
 
     @Option(
             names = "--user",
             paramLabel = "NAME",
             defaultValue = "default",
             description = "The user to log in as, if the nodes require a password. The password is read from"
-            + " --password-file, the environment variable " + VARIABLE + " or the node's configuration."
+            + " --password-file, the environment variable " + PASSWORD_VARIABLE + " or the node's configuration."
             + " Default: default.")
     private String user = "default";
 
@@ -85,7 +85,7 @@ public final class LoginOptions {
     /// @throws CommandFailed if the configuration, the password or the certificates cannot be read
     public Target target(List<Address> given) throws CommandFailed {
         NodeSettings node = node(given.isEmpty());
-        return new Target(http(node), given.isEmpty() ? usual(node) : List.of(given));
+        return new Target(http(node), given.isEmpty() ? defaultAddresses(node) : List.of(given));
     }
 
     private NodeHttp http(@Nullable NodeSettings node) throws CommandFailed {
@@ -93,7 +93,7 @@ public final class LoginOptions {
         if (password == null && !user.equals(User.DEFAULT)) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--user is " + user + ", but there is no password; set " + VARIABLE
+                    "--user is " + user + ", but there is no password; set " + PASSWORD_VARIABLE
                             + ", or name a --password-file");
         }
         if (user.contains(":")) {
@@ -107,7 +107,7 @@ public final class LoginOptions {
         if (passwordFile != null) {
             return read(passwordFile);
         }
-        String password = environment.get(VARIABLE);
+        String password = environment.get(PASSWORD_VARIABLE);
         return password != null || node == null ? password : node.access().passwordOf(user);
     }
 
@@ -136,9 +136,9 @@ public final class LoginOptions {
         }
     }
 
-    private static List<List<Address>> usual(@Nullable NodeSettings node) {
+    private static List<List<Address>> defaultAddresses(@Nullable NodeSettings node) {
         return node == null
-                ? List.of(Address.OF_DEV, Address.ofLocalNode())
+                ? List.of(Address.DEV_NODES, Address.ofLocalNode())
                 : List.of(List.of(
                         new Address(node.place().address().host(), node.http().port())));
     }

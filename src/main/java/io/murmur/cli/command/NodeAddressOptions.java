@@ -47,9 +47,9 @@ public final class NodeAddressOptions {
 
     /// Connects to the node at `address`, with the same credentials.
     ///
-    /// @param patience how long to wait for each response
+    /// @param requestTimeout how long to wait for each response
     /// @throws CommandFailed if the node does not respond
-    public NodeClient open(Address address, Duration patience) throws CommandFailed, InterruptedException {
-        return NodeClient.find(login.target(addresses).http(), List.of(address), patience);
+    public NodeClient open(Address address, Duration requestTimeout) throws CommandFailed, InterruptedException {
+        return NodeClient.find(login.target(addresses).http(), List.of(address), requestTimeout);
     }
 }

@@ -15,10 +15,10 @@ interface Account {
     /// A permission on a file or directory.
     ///
     /// @param letter `r` to read, `w` to write, or `x` to enter a directory
-    record Right(char letter, Path path) {}
+    record Permission(char letter, Path path) {}
 
-    /// Returns the permissions among `rights` that the account does not have.
-    List<Right> lacking(List<Right> rights) throws IOException;
+    /// Returns the permissions among `permissions` that the account does not have.
+    List<Permission> missing(List<Permission> permissions) throws IOException;
 
     /// Returns whether the operating system has an account with this name.
     static boolean exists(String user) throws IOException {
@@ -41,7 +41,7 @@ interface Account {
     /// Only root can test another user's permissions. The test needs `setpriv`, which exists only on Linux. Without
     /// that program, no permission is reported as missing.
     static Account ofSystem(String user) {
-        return rights -> {
+        return permissions -> {
             // The script reads the file names from a pipe, so the shell never interprets a name as code.
             Process process = new ProcessBuilder(
                             "/bin/sh",
@@ -53,17 +53,17 @@ interface Account {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try (OutputStream in = process.getOutputStream()) {
-                in.write(rights.stream()
-                        .map(right -> right.letter + " " + right.path + "\n")
+                in.write(permissions.stream()
+                        .map(permission -> permission.letter + " " + permission.path + "\n")
                         .collect(Collectors.joining())
                         .getBytes(StandardCharsets.UTF_8));
             }
             List<String> answers = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
-            return IntStream.range(0, Math.min(rights.size(), answers.size()))
+            return IntStream.range(0, Math.min(permissions.size(), answers.size()))
                     .filter(at -> !answers.get(at).equals("0"))
-                    .mapToObj(rights::get)
+                    .mapToObj(permissions::get)
                     .toList();
         };
     }

@@ -60,15 +60,15 @@ public final class ConfigCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int check(@Parameters(paramLabel = "FILE", description = "The configuration.") Path file) throws Exception {
         NodeSettings settings = NodeSettings.load(file, environment);
-        NetworkCheck.require(settings, Network.OF_SYSTEM);
+        NetworkCheck.require(settings, Network.SYSTEM);
         List<String> warnings = new ArrayList<>(settings.warnings());
         warnings.addAll(CertificateWatch.require(settings));
-        warnings.addAll(OpenNodeCheck.require(settings, Network.OF_SYSTEM));
+        warnings.addAll(OpenNodeCheck.require(settings, Network.SYSTEM));
         List<EffectiveValue> values = EffectiveValue.all(file, environment);
         NodeFiles files = NodeFiles.of(
                 file.toAbsolutePath().normalize(), values, settings.tls().files());
-        warnings.addAll(files.exposed());
-        checkRights(files, settings.place().data(), warnings);
+        warnings.addAll(files.exposureWarnings());
+        checkPermissions(files, settings.place().data(), warnings);
         PrintWriter out = spec.commandLine().getOut();
         warnings.forEach(warning -> out.println("warning: " + warning));
         ProtocolNote.of(settings, values).forEach(out::println);
@@ -76,12 +76,12 @@ public final class ConfigCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void checkRights(NodeFiles files, Path data, List<String> warnings) throws BadSettings, IOException {
+    private void checkPermissions(NodeFiles files, Path data, List<String> warnings) throws BadSettings, IOException {
         ServiceUser user = users.find(files.configuration(), data);
         if (user == null) {
             return;
         }
-        List<String> problems = ServiceRights.problems(user, files.all(), data);
+        List<String> problems = ServicePermissions.problems(user, files.all(), data);
         if (user.isKnown() && !problems.isEmpty()) {
             throw new BadSettings(problems);
         }

@@ -54,11 +54,11 @@ record NodeFiles(Path configuration, Collection<Path> all, SortedMap<Path, Strin
     }
 
     /// Returns a warning for each secret that every user of this machine can read.
-    List<String> exposed() throws IOException {
+    List<String> exposureWarnings() throws IOException {
         List<String> warnings = new ArrayList<>();
         for (Map.Entry<Path, String> secret : secrets.entrySet()) {
             Path file = secret.getKey();
-            if (isOpenToAll(file)) {
+            if (isWorldReadable(file)) {
                 warnings.add("every user of this machine can read " + secret.getValue() + " in " + file
                         + "; run: chmod o-r " + file);
             }
@@ -66,10 +66,10 @@ record NodeFiles(Path configuration, Collection<Path> all, SortedMap<Path, Strin
         return warnings;
     }
 
-    private static boolean isOpenToAll(Path file) throws IOException {
+    private static boolean isWorldReadable(Path file) throws IOException {
         boolean isOpen = allows(file, PosixFilePermission.OTHERS_READ);
-        for (Path folder = file.getParent(); isOpen && folder != null; folder = folder.getParent()) {
-            isOpen = allows(folder, PosixFilePermission.OTHERS_EXECUTE);
+        for (Path directory = file.getParent(); isOpen && directory != null; directory = directory.getParent()) {
+            isOpen = allows(directory, PosixFilePermission.OTHERS_EXECUTE);
         }
         return isOpen;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record ServiceUnit(@Nullable String user, List<Path> writable) {
 
     private static final String NAME = "murmur.service";
-    private static final Path STATES = Path.of("/var/lib");
+    private static final Path STATE_ROOT = Path.of("/var/lib");
 
     ServiceUnit {
         writable = List.copyOf(writable);
@@ -31,9 +31,9 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
             return null;
         }
         StringBuilder text = new StringBuilder(Files.readString(unit));
-        Path changes = units.resolve(NAME + ".d");
-        if (Files.isDirectory(changes)) {
-            try (Stream<Path> files = Files.list(changes)) {
+        Path dropIns = units.resolve(NAME + ".d");
+        if (Files.isDirectory(dropIns)) {
+            try (Stream<Path> files = Files.list(dropIns)) {
                 for (Path file : files.filter(each -> each.toString().endsWith(".conf"))
                         .sorted()
                         .toList()) {
@@ -49,7 +49,7 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
     static ServiceUnit parse(String text) {
         String user = null;
         boolean isStrict = false;
-        List<Path> folders = new ArrayList<>();
+        List<Path> directories = new ArrayList<>();
         for (String line : text.lines().map(String::strip).toList()) {
             int sign = line.indexOf('=');
             String key = sign < 0 ? "" : line.substring(0, sign).strip();
@@ -58,26 +58,26 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
                 case "User" -> user = value.isEmpty() ? null : value;
                 case "ProtectSystem" -> isStrict = value.equals("strict");
                 case "StateDirectory" ->
-                    words(value).map(name -> STATES.resolve(name)).forEach(folders::add);
+                    words(value).map(name -> STATE_ROOT.resolve(name)).forEach(directories::add);
                 case "ReadWritePaths" ->
                     words(value)
                             .map(path -> Path.of(path.replaceFirst("^[-+]+", "")))
-                            .forEach(folders::add);
+                            .forEach(directories::add);
                 default -> {
                     // Other settings do not affect the node's file access.
                 }
             }
         }
-        return new ServiceUnit(user, isStrict ? folders : List.of());
+        return new ServiceUnit(user, isStrict ? directories : List.of());
     }
 
     private static Stream<String> words(String value) {
         return Stream.of(value.split("\\s+")).filter(word -> !word.isEmpty());
     }
 
-    /// Returns whether the unit allows writes in `folder`. The user's file permissions are not checked.
-    boolean mayWriteBelow(Path folder) {
-        return writable.isEmpty() || writable.stream().anyMatch(folder::startsWith);
+    /// Returns whether the unit allows writes in `directory`. The user's file permissions are not checked.
+    boolean mayWriteBelow(Path directory) {
+        return writable.isEmpty() || writable.stream().anyMatch(directory::startsWith);
     }
 
     /// Returns whether systemd will create a state directory for the user between `existing` and `data`.
@@ -85,7 +85,7 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
     /// @param existing the nearest parent directory of `data` that exists
     boolean creates(Path data, Path existing) {
         return writable.stream()
-                .filter(state -> state.startsWith(STATES) && data.startsWith(state))
+                .filter(state -> state.startsWith(STATE_ROOT) && data.startsWith(state))
                 .anyMatch(state -> !existing.startsWith(state));
     }
 }

@@ -19,9 +19,9 @@ record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boo
             List.of(Path.of("/etc/systemd/system"), Path.of("/usr/lib/systemd/system"), Path.of("/lib/systemd/system"));
     private static final String ROOT = "root";
     /// The account that `config/murmur.service` names.
-    private static final String USUAL = "murmur";
+    private static final String DEFAULT_USER = "murmur";
     /// An account that has only the permissions that all accounts have.
-    private static final String ANYBODY = "nobody";
+    private static final String UNPRIVILEGED_USER = "nobody";
 
     /// Finds the account that runs a node.
     @FunctionalInterface
@@ -42,8 +42,8 @@ record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boo
             return null;
         }
         ServiceUnit unit = null;
-        for (Path folder : UNITS) {
-            unit = unit == null ? ServiceUnit.installed(folder, configuration) : unit;
+        for (Path directory : UNITS) {
+            unit = unit == null ? ServiceUnit.installed(directory, configuration) : unit;
         }
         String user = unit == null ? null : unit.user();
         if (user == null && Files.exists(data)) {
@@ -53,6 +53,6 @@ record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boo
             return user.equals(ROOT) ? null : new ServiceUser(user, Account.ofSystem(user), unit, true);
         }
         // If the account does not exist yet, assume that it will have only the permissions that all accounts have.
-        return new ServiceUser(USUAL, Account.ofSystem(Account.exists(USUAL) ? USUAL : ANYBODY), unit, false);
+        return new ServiceUser(DEFAULT_USER, Account.ofSystem(Account.exists(DEFAULT_USER) ? DEFAULT_USER : UNPRIVILEGED_USER), unit, false);
     }
 }

@@ -37,9 +37,9 @@ import picocli.CommandLine.Spec;
         })
 public final class DatabasesCommand implements Callable<Integer> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration ALL_KNOW = Duration.ofSeconds(30);
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -60,7 +60,7 @@ public final class DatabasesCommand implements Callable<Integer> {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         try (NodeClient server = servers.open()) {
             NodeStatus status = server.status();
-            List<NodeStatus> all = askAll(status, on);
+            List<NodeStatus> all = fetchStatuses(status, on);
             boolean wasOn = isOnEverywhere(all);
             out.print(DatabasesText.of(all, on));
             if (!on || wasOn) {
@@ -80,7 +80,7 @@ public final class DatabasesCommand implements Callable<Integer> {
     ///
     /// @param seen the status of the node that was queried first, which is reused for that node
     /// @param needsAll whether an unreachable member is an error. If not, the member is left out
-    private List<NodeStatus> askAll(NodeStatus seen, boolean needsAll) throws CommandFailed, InterruptedException {
+    private List<NodeStatus> fetchStatuses(NodeStatus seen, boolean needsAll) throws CommandFailed, InterruptedException {
         if (seen.cluster() == null) {
             throw new CommandFailed(ExitCode.FAILURE, "this node belongs to no cluster yet");
         }
@@ -90,7 +90,7 @@ public final class DatabasesCommand implements Callable<Integer> {
             if (member.self()) {
                 all.add(seen);
             } else if (address != null && member.reachable()) {
-                try (NodeClient node = servers.open(address, PATIENCE)) {
+                try (NodeClient node = servers.open(address, TIMEOUT)) {
                     all.add(node.status());
                 }
             } else if (needsAll) {
@@ -104,19 +104,19 @@ public final class DatabasesCommand implements Callable<Integer> {
     }
 
     private boolean awaitAll(NodeStatus seen) throws InterruptedException {
-        long until = System.nanoTime() + ALL_KNOW.toNanos();
+        long until = System.nanoTime() + PROPAGATION_TIMEOUT.toNanos();
         while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {
             try {
                 // Leave out the node that was queried first. Its status in `seen` is from before the change.
-                List<NodeStatus> others = askAll(seen, true);
+                List<NodeStatus> others = fetchStatuses(seen, true);
                 others.removeIf(node -> node.node().id().equals(seen.node().id()));
                 if (isOnEverywhere(others)) {
                     return true;
                 }
-            } catch (CommandFailed away) {
+            } catch (CommandFailed unreachable) {
                 // A node is unreachable. Retry, because it may be back before the deadline.
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         return false;
     }

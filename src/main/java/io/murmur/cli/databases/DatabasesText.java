@@ -46,9 +46,9 @@ final class DatabasesText {
 
     /// Describes the databases of the cluster and lists the programs that were refused.
     ///
-    /// @param isOrdered whether the command is about to enable the databases. If not, the text also explains what
+    /// @param isEnabling whether the command is about to enable the databases. If not, the text also explains what
     ///     enabling them would change
-    static String of(List<NodeStatus> nodes, boolean isOrdered) {
+    static String of(List<NodeStatus> nodes, boolean isEnabling) {
         if (nodes.stream()
                 .allMatch(node -> node.databases() != null && node.databases().on())) {
             return ON;
@@ -75,6 +75,6 @@ final class DatabasesText {
         if (programs > 0) {
             text.append(REFUSED).append(table.text()).append('\n');
         }
-        return isOrdered ? text.toString() : text.append(WHAT_CHANGES).toString();
+        return isEnabling ? text.toString() : text.append(WHAT_CHANGES).toString();
     }
 }

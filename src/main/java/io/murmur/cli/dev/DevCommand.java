@@ -11,8 +11,8 @@ import io.murmur.tool.NodeHttp;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.LocalCluster;
-import io.murmur.lab.local.OwnProgram;
-import io.murmur.cli.command.Surroundings;
+import io.murmur.lab.local.JavaCommand;
+import io.murmur.cli.command.CommandContext;
 import io.murmur.lab.playground.PlaygroundServer;
 import io.murmur.cli.process.GracefulExit;
 import io.murmur.tool.PortProbe;
@@ -58,7 +58,7 @@ public final class DevCommand implements Callable<Integer> {
     private static final long STOP_MILLIS = 15_000;
 
     /// The location of the data. At most one of the options may be given.
-    static final class Place {
+    static final class DataOptions {
         @Option(
                 names = "--data",
                 paramLabel = "DIR",
@@ -70,7 +70,7 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     @ArgGroup(exclusive = true)
-    private @Nullable Place place;
+    private @Nullable DataOptions dataOptions;
 
     @Option(names = "--node", paramLabel = "N", description = "Restart only node N of an existing cluster.")
     private @Nullable Integer number;
@@ -98,7 +98,7 @@ public final class DevCommand implements Callable<Integer> {
                     "Additional settings for all nodes. If they configure any namespace, the default namespace"
                     + " uses the protocol active unless they set another, as on a real node. Otherwise a new"
                     + " cluster uses raft.")
-    private @Nullable Path shared;
+    private @Nullable Path sharedConfig;
 
     @Option(
             names = "--no-playground",
@@ -108,32 +108,32 @@ public final class DevCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    public DevCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public DevCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws Exception {
         if (basePort < 1 || basePort > BASE_PORT_MAX) {
-            throw wrong("--base-port is " + basePort + "; it must be from 1 to " + BASE_PORT_MAX);
+            throw usageError("--base-port is " + basePort + "; it must be from 1 to " + BASE_PORT_MAX);
         }
-        if (place != null && place.temporary) {
+        if (dataOptions != null && dataOptions.temporary) {
             return runTemporary();
         }
-        DevDirectory folder =
-                new DevDirectory(place == null || place.data == null ? Path.of("murmur-data") : place.data);
-        return number == null ? runAll(folder) : runAgain(folder, number);
+        DevDirectory directory =
+                new DevDirectory(dataOptions == null || dataOptions.data == null ? Path.of("murmur-data") : dataOptions.data);
+        return number == null ? runAll(directory) : restartNode(directory, number);
     }
 
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
+    private ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
     private int runTemporary() throws Exception {
         if (number != null) {
-            throw wrong("--node starts a node of an existing cluster, and --temporary creates a new cluster;"
+            throw usageError("--node starts a node of an existing cluster, and --temporary creates a new cluster;"
  + " give only one of them");
         }
         Path root = Files.createTempDirectory("murmur-");
@@ -145,19 +145,19 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private int runAll(DevDirectory folder) throws Exception {
-        if (shared != null) {
-            ConfigurationFile.requireSettings(shared);
+    private int runAll(DevDirectory directory) throws Exception {
+        if (sharedConfig != null) {
+            ConfigurationFile.requireSettings(sharedConfig);
         }
-        List<DevNode> nodes = IntStream.rangeClosed(1, size(folder))
-                .mapToObj(each -> folder.node(each, DevNode.Ports.above(basePort, each)))
+        List<DevNode> nodes = IntStream.rangeClosed(1, size(directory))
+                .mapToObj(each -> directory.node(each, DevNode.Ports.above(basePort, each)))
                 .toList();
         PortCheck.requireFree(
                 nodes,
                 "Stop the process that listens there (another 'bin/murmur dev'?), or choose other"
  + " ports, for example --base-port 8000.");
-        boolean isNew = folder.size() == 0;
-        folder.write(nodes, shared, surroundings.environment(), folder.hasPlayground());
+        boolean isNew = directory.size() == 0;
+        directory.write(nodes, sharedConfig, context.environment(), directory.hasPlayground());
         for (DevNode node : nodes) {
             check(node);
         }
@@ -166,18 +166,18 @@ public final class DevCommand implements Callable<Integer> {
         LocalCluster cluster = clusterOf(nodes, obstacle == null);
         if (obstacle != null) {
             String dashboard = dashboardOf(nodes.getFirst()) + " (no playground: " + obstacle + ")";
-            return supervise(folder, cluster, ready + connectTo(nodes, folder, dashboard));
+            return supervise(directory, cluster, ready + connectionHints(nodes, directory, dashboard));
         }
         if (isNew) {
             // Write the configurations again, with the playground. Only the complete settings could show that it is
             // usable.
-            folder.write(nodes, shared, surroundings.environment(), true);
+            directory.write(nodes, sharedConfig, context.environment(), true);
         }
         int port = DevNode.Ports.above(basePort, 0).http();
         try (PlaygroundServer server =
-                new PlaygroundServer(cluster, PortProbe.obstacle(DevNode.HOST, port) == null ? port : 0)) {
+                new PlaygroundServer(cluster, PortProbe.bindError(DevNode.HOST, port) == null ? port : 0)) {
             return supervise(
-                    folder, cluster, ready + connectTo(nodes, folder, server.address() + " (with the playground)"));
+                    directory, cluster, ready + connectionHints(nodes, directory, server.address() + " (with the playground)"));
         }
     }
 
@@ -194,41 +194,41 @@ public final class DevCommand implements Callable<Integer> {
         return null;
     }
 
-    private int size(DevDirectory folder) throws CommandFailed {
-        int before = folder.size();
+    private int size(DevDirectory directory) throws CommandFailed {
+        int before = directory.size();
         int wanted = count != null ? count : before == 0 ? NODES : before;
         if (wanted < 1 || wanted > DevDirectory.NODES_MAX) {
-            throw wrong("--nodes is " + wanted + "; it must be from 1 to " + DevDirectory.NODES_MAX);
+            throw usageError("--nodes is " + wanted + "; it must be from 1 to " + DevDirectory.NODES_MAX);
         }
         if (before != 0 && wanted != before) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--nodes is " + wanted + ", but " + folder.root() + " has a cluster of " + before
+                    "--nodes is " + wanted + ", but " + directory.root() + " has a cluster of " + before
                             + " nodes. Leave out" + " --nodes, or choose another directory with --data.");
         }
         return wanted;
     }
 
-    private int runAgain(DevDirectory folder, int again) throws Exception {
-        if (again < 1 || again > folder.size()) {
+    private int restartNode(DevDirectory directory, int again) throws Exception {
+        if (again < 1 || again > directory.size()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--node is " + again + ", but " + folder.root() + " has "
-                            + (folder.size() == 0
+                    "--node is " + again + ", but " + directory.root() + " has "
+                            + (directory.size() == 0
                                     ? "no cluster yet; start one with 'bin/murmur dev'"
-                                    : "the nodes 1 to " + folder.size()));
+                                    : "the nodes 1 to " + directory.size()));
         }
-        NodeSettings settings = check(folder.node(again, DevNode.Ports.above(basePort, again)));
+        NodeSettings settings = check(directory.node(again, DevNode.Ports.above(basePort, again)));
         var single = settings.redis().single();
         DevNode.Ports ports = new DevNode.Ports(
                 settings.redis().port(),
                 single.isRequired() ? single.number() : 0,
                 settings.http().port(),
                 settings.place().internalPort());
-        DevNode node = folder.node(again, ports);
+        DevNode node = directory.node(again, ports);
         PortCheck.requireFree(List.of(node), "Is " + node.name() + " running already?");
-        String ready = node.name() + " is ready.\n" + connectTo(List.of(node), folder, dashboardOf(node));
-        return supervise(folder, clusterOf(List.of(node), false), ready);
+        String ready = node.name() + " is ready.\n" + connectionHints(List.of(node), directory, dashboardOf(node));
+        return supervise(directory, clusterOf(List.of(node), false), ready);
     }
 
     /// Loads the configuration as the node will, so that problems are reported once here and not by every node.
@@ -237,18 +237,18 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private Map<String, String> nodeEnvironment() {
-        Map<String, String> environment = new TreeMap<>(surroundings.environment());
-        ChildNode.forgetPlaces(environment);
+        Map<String, String> environment = new TreeMap<>(context.environment());
+        ChildNode.removePerNodeVariables(environment);
         return environment;
     }
 
-    private String connectTo(List<DevNode> nodes, DevDirectory folder, String dashboard) throws IOException {
+    private String connectionHints(List<DevNode> nodes, DevDirectory directory, String dashboard) throws IOException {
         DevNode.Ports first = nodes.getFirst().ports();
-        String asOne = first.single() == 0
+        String plainPortHint = first.single() == 0
                 ? ""
                 : "  connect   redis-cli -p %d, or any Redis client: %s%n"
                         .formatted(first.single(), addresses(nodes, DevNode.Ports::single));
-        return asOne
+        return plainPortHint
                 + """
                   cluster   redis-cli -c -p %d, or any Redis Cluster client: %s
                 %s  dashboard %s
@@ -258,9 +258,9 @@ public final class DevCommand implements Callable<Integer> {
                 """.formatted(
                         first.redis(),
                         addresses(nodes, DevNode.Ports::redis),
-                        first.single() == 0 ? "" : folder.namespaces().examples(first.single()),
+                        first.single() == 0 ? "" : directory.namespaces().examples(first.single()),
                         dashboard,
-                        folder.root(),
+                        directory.root(),
                         nodes.stream().map(node -> node.log().toString()).collect(Collectors.joining(", ")));
     }
 
@@ -280,12 +280,12 @@ public final class DevCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
     }
 
-    private int supervise(DevDirectory folder, LocalCluster cluster, String ready) throws Exception {
+    private int supervise(DevDirectory directory, LocalCluster cluster, String ready) throws Exception {
         PrintWriter out = spec.commandLine().getOut();
-        StatusDisplay board = new StatusDisplay(out, surroundings.isTerminal());
+        StatusDisplay display = new StatusDisplay(out, context.isTerminal());
         NodeHttp http = httpOf(cluster.nodes().getFirst());
-        Supervisor supervisor = new Supervisor(board, new Supervisor.Words(ready, again(folder)), cluster, http);
-        GracefulExit exit = new GracefulExit(surroundings.process());
+        Supervisor supervisor = new Supervisor(display, new Supervisor.Messages(ready, again(directory)), cluster, http);
+        GracefulExit exit = new GracefulExit(context.process());
         return exit.run(
                 () -> {
                     try (cluster) {
@@ -293,25 +293,25 @@ public final class DevCommand implements Callable<Integer> {
                         return supervisor.run();
                     } finally {
                         // Delete the directory here, because the process may exit as soon as this task returns.
-                        deleteIfTemporary(folder);
+                        deleteIfTemporary(directory);
                     }
                 },
                 supervisor::stop,
                 STOP_MILLIS);
     }
 
-    private void deleteIfTemporary(DevDirectory folder) throws IOException {
-        if (place != null && place.temporary) {
-            Directories.delete(folder.root());
+    private void deleteIfTemporary(DevDirectory directory) throws IOException {
+        if (dataOptions != null && dataOptions.temporary) {
+            Directories.delete(directory.root());
         }
     }
 
     private LocalCluster clusterOf(List<DevNode> nodes, boolean isProxied) throws IOException {
-        return new LocalCluster(nodes, OwnProgram.of(surroundings.mainClass()), nodeEnvironment(), isProxied);
+        return new LocalCluster(nodes, JavaCommand.of(context.mainClass()), nodeEnvironment(), isProxied);
     }
 
-    private IntFunction<String> again(DevDirectory folder) {
-        String data = place == null ? "" : " --data " + folder.root();
+    private IntFunction<String> again(DevDirectory directory) {
+        String data = dataOptions == null ? "" : " --data " + directory.root();
         return again -> "bin/murmur dev --node " + again + data;
     }
 }

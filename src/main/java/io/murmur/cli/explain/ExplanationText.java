@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Formats the result of `murmur explain` as human-readable text. Keys of `raft` and `paxos` namespaces are delegated
-/// to [LedExplanationText].
+/// to [ConsensusExplanationText].
 final class ExplanationText {
 
     /// The prefix of [Explanation.Version#kind] for a version that is a plain value.
@@ -36,13 +36,13 @@ final class ExplanationText {
     private ExplanationText() {}
 
     static String text(Explanation explanation) {
-        Explanation.Led led = explanation.led();
+        Explanation.ConsensusDetails led = explanation.led();
         if (led != null) {
-            return LedExplanationText.text(explanation, led);
+            return ConsensusExplanationText.text(explanation, led);
         }
-        ExplanationText reading = new ExplanationText();
-        reading.write(explanation);
-        return reading.text.toString();
+        ExplanationText formatter = new ExplanationText();
+        formatter.write(explanation);
+        return formatter.text.toString();
     }
 
     private void line(String line) {
@@ -50,7 +50,7 @@ final class ExplanationText {
     }
 
     private void write(Explanation explained) {
-        Explanation.Rules rules = explained.namespace();
+        Explanation.NamespaceSettings rules = explained.namespace();
         String database = explained.database() == 0 ? "" : " of database " + explained.database();
         line("key \"" + explained.key() + "\"" + database + ", slot " + explained.slot() + ", partition "
                 + explained.partition() + ", replicas " + String.join(", ", explained.owners()));
@@ -75,8 +75,8 @@ final class ExplanationText {
                     replica.state(),
                     String.valueOf(replica.bytes()),
                     replica.digest().isEmpty() ? "-" : replica.digest(),
-                    came(replica),
-                    knows(replica)));
+                    formatArrival(replica),
+                    formatContext(replica)));
         }
         text.append(replicas.text());
         for (Explanation.Replica replica : explained.replicas()) {
@@ -86,11 +86,11 @@ final class ExplanationText {
         explained.declined().forEach((replica, why) -> line(replica + " refused the request: " + why));
     }
 
-    private static String came(Explanation.Replica replica) {
+    private static String formatArrival(Explanation.Replica replica) {
         return replica.came() == null ? "-" : replica.came() + " " + replica.cameAt();
     }
 
-    private static String knows(Explanation.Replica replica) {
+    private static String formatContext(Explanation.Replica replica) {
         List<String> known = new ArrayList<>();
         replica.knows().forEach((writer, counter) -> known.add(writer + " up to " + counter));
         return known.isEmpty() ? "nothing" : String.join(", ", known);
@@ -98,7 +98,7 @@ final class ExplanationText {
 
     private void write(Explanation.Version version) {
         line("");
-        line(version.event() + ": " + what(version) + " -- " + fate(version));
+        line(version.event() + ": " + describe(version) + " -- " + fate(version));
         line("  written on " + version.writer() + " at " + version.time() + " by its clock, operation "
                 + version.operation());
         line("  stored on " + names(version.heldBy())
@@ -112,7 +112,7 @@ final class ExplanationText {
                 .replace("the last writer took the key for a", "the latest write made the key a");
     }
 
-    private static String what(Explanation.Version version) {
+    private static String describe(Explanation.Version version) {
         String kind = version.kind();
         String value = "\"" + version.preview() + "\", " + version.bytes() + " bytes";
         if (kind.startsWith(ADDED)) {

@@ -7,7 +7,7 @@ import io.murmur.cli.backup.ReadOptions;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.ProgressLine;
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ public final class ExportCommand implements Callable<Integer> {
             spec.commandLine().getOut().flush();
             return ExitCode.OK;
         } catch (IOException failure) {
-            throw new IOException(target + " cannot be written: " + FileTrouble.sentence(failure), failure);
+            throw new IOException(target + " cannot be written: " + FileErrors.describe(failure), failure);
         }
     }
 

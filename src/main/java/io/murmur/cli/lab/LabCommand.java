@@ -8,8 +8,8 @@ import io.murmur.lab.Progress;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Json;
-import io.murmur.lab.local.OwnProgram;
-import io.murmur.cli.command.Surroundings;
+import io.murmur.lab.local.JavaCommand;
+import io.murmur.cli.command.CommandContext;
 import io.murmur.cli.process.GracefulExit;
 import io.murmur.storage.Directories;
 import java.io.IOException;
@@ -65,10 +65,10 @@ public final class LabCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    public LabCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public LabCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class LabCommand implements Callable<Integer> {
         } else if (options.isInput(report)) {
             throw new CommandFailed(ExitCode.USAGE, "--report would overwrite the file of --round-trips");
         }
-        return new GracefulExit(surroundings.process())
+        return new GracefulExit(context.process())
                 .run(() -> run(lab), Thread.currentThread()::interrupt, STOP_MILLIS);
     }
 
@@ -96,21 +96,21 @@ public final class LabCommand implements Callable<Integer> {
 
     private int run(Lab lab) throws IOException {
         PrintWriter err = spec.commandLine().getErr();
-        Progress progress = new Progress(err, surroundings.isTerminal(), lab.steps());
-        Path folder = Files.createTempDirectory(parent.toAbsolutePath(), "murmur-lab-");
+        Progress progress = new Progress(err, context.isTerminal(), lab.steps());
+        Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "murmur-lab-");
         List<String> program = lab.isQuick()
-                ? OwnProgram.of(surroundings.mainClass(), QUICK_COMPILER)
-                : OwnProgram.of(surroundings.mainClass());
+                ? JavaCommand.of(context.mainClass(), QUICK_COMPILER)
+                : JavaCommand.of(context.mainClass());
         LabResult result;
         try {
-            result = lab.run(folder, program, surroundings.environment(), progress);
+            result = lab.run(directory, program, context.environment(), progress);
         } catch (InterruptedException stopped) {
             progress.clear();
             err.println("murmur: the lab was stopped before it had a result");
             return ExitCode.FAILURE;
         } finally {
             progress.clear();
-            Directories.delete(folder);
+            Directories.delete(directory);
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(isJson ? Json.of(result) : LabText.of(result));

@@ -189,7 +189,7 @@ final class LabOptions {
         }
         Network named = Network.profile(profile == null ? "zones" : profile.toLowerCase(Locale.ROOT));
         if (named == null) {
-            throw wrong("--profile is \"" + profile + "\"; it must be one of " + Network.PROFILES
+            throw usageError("--profile is \"" + profile + "\"; it must be one of " + Network.PROFILES
                     + ". For a file, use --round-trips");
         }
         return named;
@@ -199,17 +199,17 @@ final class LabOptions {
         return Stream.of(all)
                 .filter(one -> word.apply(one).equalsIgnoreCase(given.strip()))
                 .findFirst()
-                .orElseThrow(() -> wrong(option + " has \"" + given + "\"; it takes "
+                .orElseThrow(() -> usageError(option + " has \"" + given + "\"; it takes "
                         + Stream.of(all).map(word).collect(Collectors.joining(", "))));
     }
 
-    private static void require(boolean condition, String sentence) throws CommandFailed {
+    private static void require(boolean condition, String message) throws CommandFailed {
         if (!condition) {
-            throw wrong(sentence);
+            throw usageError(message);
         }
     }
 
-    private static CommandFailed wrong(String sentence) {
-        return new CommandFailed(ExitCode.USAGE, sentence);
+    private static CommandFailed usageError(String message) {
+        return new CommandFailed(ExitCode.USAGE, message);
     }
 }

@@ -10,7 +10,7 @@ import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.tool.NodeClient;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.migrate.source.SourceUrl;
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -86,7 +86,7 @@ public final class ImportCommand implements Callable<Integer> {
             error = failed.getMessage();
             throw failed;
         } catch (IOException failed) {
-            error = FileTrouble.sentence(failed);
+            error = FileErrors.describe(failed);
             throw failed;
         } finally {
             output.progress().clear();
@@ -102,10 +102,10 @@ public final class ImportCommand implements Callable<Integer> {
         SourceUrl url = SourceUrl.isUrl(source)
                 ? SourceUrl.parse(source, environment.get(SourceUrl.PASSWORD_VARIABLE), settings.sourceAuthorities())
                 : null;
-        requireOptions(settings, url != null);
+        checkOptions(settings, url != null);
         TargetCluster cluster;
         try (NodeClient node = servers.open()) {
-            cluster = TargetCluster.of(node, output::say);
+            cluster = TargetCluster.of(node, output::printLine);
         }
         Import keys = new Import(cluster, settings, output);
         if (url == null) {
@@ -115,27 +115,27 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private void requireOptions(ImportSettings settings, boolean isServer) throws CommandFailed {
+    private void checkOptions(ImportSettings settings, boolean isServer) throws CommandFailed {
         Path cutOverFile = settings.cutOver().file();
         Path spool = settings.spool();
         if (settings.replaces() && settings.keepsExisting()) {
-            throw wrong("--replace and --keep-existing exclude each other");
+            throw usageError("--replace and --keep-existing exclude each other");
         } else if (isServer && settings.keepsExisting()) {
-            throw wrong("--keep-existing is only for files, because the changes of Redis would overwrite keys");
+            throw usageError("--keep-existing is only for files, because the changes of Redis would overwrite keys");
         } else if (!isServer && settings.needsServer()) {
-            throw wrong("the options for cut-over, scan, spool and authorities need a redis:// URL");
+            throw usageError("the options for cut-over, scan, spool and authorities need a redis:// URL");
         } else if (settings.scans() && settings.cutOver().isGiven()) {
-            throw wrong("--scan follows no changes, so it has no cut-over");
+            throw usageError("--scan follows no changes, so it has no cut-over");
         } else if (cutOverFile != null && Files.exists(cutOverFile)) {
-            throw wrong(cutOverFile + " exists already; remove it, or use --cut-over");
+            throw usageError(cutOverFile + " exists already; remove it, or use --cut-over");
         } else if (spool != null && !(Files.isDirectory(spool) && Files.isWritable(spool))) {
-            throw wrong(spool + " is not a directory that can be written");
+            throw usageError(spool + " is not a directory that can be written");
         } else if (!isServer && isPipe(source)) {
-            throw wrong("it reads the data twice, so it cannot read from standard input or a pipe."
+            throw usageError("it reads the data twice, so it cannot read from standard input or a pipe."
                     + " Save the data to a file first, and name that file");
         } else if (!isServer && !Files.isRegularFile(Path.of(source))) {
             // Mask the password, in case the argument is a URL without its scheme.
-            throw wrong(source.replaceFirst("(?s):.*@", ":...@")
+            throw usageError(source.replaceFirst("(?s):.*@", ":...@")
                     + (Files.exists(Path.of(source)) ? " is not a regular file" : " does not exist")
                     + "; name an RDB file or a redis:// URL");
         }
@@ -147,7 +147,7 @@ public final class ImportCommand implements Callable<Integer> {
         return !Files.isRegularFile(path) && (argument.equals("-") || (Files.exists(path) && !Files.isDirectory(path)));
     }
 
-    private static CommandFailed wrong(String reason) {
+    private static CommandFailed usageError(String reason) {
         return new CommandFailed(ExitCode.USAGE, "the import cannot start: " + reason);
     }
 }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /// error.
 public final class LogSetup {
 
-    private static final String OURS = "io.murmur";
+    private static final String MURMUR_LOGGER = "io.murmur";
 
     private LogSetup() {}
 
@@ -27,7 +27,7 @@ public final class LogSetup {
     static void apply(LogSettings settings, LoggerContext context) {
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(levelOf(settings.levelOfLibraries()));
-        context.getLogger(OURS).setLevel(levelOf(settings.level()));
+        context.getLogger(MURMUR_LOGGER).setLevel(levelOf(settings.level()));
         switch (settings.format()) {
             case TEXT -> {
                 // Already set by `logback.xml`.

@@ -77,9 +77,9 @@ public final class NodeCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         NodeSettings settings = NodeSettings.load(config, environment);
         log.accept(settings.log());
-        NetworkCheck.require(settings, Network.OF_SYSTEM);
+        NetworkCheck.require(settings, Network.SYSTEM);
         requireCertificates(settings);
-        OpenNodeCheck.require(settings, Network.OF_SYSTEM).forEach(LOG::warn);
+        OpenNodeCheck.require(settings, Network.SYSTEM).forEach(LOG::warn);
         requireFreePorts(settings.place());
         if (stopWithParent) {
             ParentWatch.start(process);
@@ -98,7 +98,7 @@ public final class NodeCommand implements Callable<Integer> {
     /// The service manager then keeps restarting the node, so the node comes back as soon as the certificates have
     /// been renewed.
     private static void requireCertificates(NodeSettings settings) throws BadSettings, CommandFailed {
-        boolean isNew = !OpenNodeCheck.hasData(settings.place().folder());
+        boolean isNew = !OpenNodeCheck.hasData(settings.place().dataLocation());
         try {
             CertificateWatch.requireForStart(settings, isNew);
         } catch (BadSettings unusable) {
@@ -123,7 +123,7 @@ public final class NodeCommand implements Callable<Integer> {
     }
 
     private static void requireFree(String key, String host, int port) throws CommandFailed {
-        String obstacle = PortProbe.obstacle(host, port);
+        String obstacle = PortProbe.bindError(host, port);
         if (obstacle != null) {
             throw new CommandFailed(
                     ExitCode.FAILURE,

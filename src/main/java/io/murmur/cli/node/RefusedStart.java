@@ -7,8 +7,8 @@ public final class RefusedStart extends Exception {
 
     /// Creates the exception.
     ///
-    /// @param sentence a message that says what happened and what the operator should do
-    public RefusedStart(String sentence) {
-        super(sentence);
+    /// @param message a message that says what happened and what the operator should do
+    public RefusedStart(String message) {
+        super(message);
     }
 }

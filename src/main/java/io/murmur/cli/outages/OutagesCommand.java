@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         })
 public final class OutagesCommand implements Callable<Integer> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -73,18 +73,18 @@ public final class OutagesCommand implements Callable<Integer> {
         List<String> silent = new ArrayList<>();
         NodeStatus status;
         try (NodeClient first = servers.open()) {
-            histories.add(first.get("/cuts", StatusJson::readCuts));
+            histories.add(first.get("/cuts", StatusJson::readOutages));
             status = first.status();
             for (NodeStatus.Member member : status.members()) {
                 if (!member.self()) {
-                    ask(member, histories, silent);
+                    fetchHistory(member, histories, silent);
                 }
             }
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         out.print(json ? Json.of(new Document(histories, silent)) : text(histories, silent, status));
         out.flush();
-        return silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasComeTogether)
+        return silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasConverged)
                 ? ExitCode.OK
                 : ExitCode.FAILURE;
     }
@@ -106,39 +106,39 @@ public final class OutagesCommand implements Callable<Integer> {
                         + "). There, only a side with most replicas of a key can write it.\n";
     }
 
-    private void ask(NodeStatus.Member member, List<OutageDocument> histories, List<String> silent)
+    private void fetchHistory(NodeStatus.Member member, List<OutageDocument> histories, List<String> silent)
             throws InterruptedException {
         Address address = Address.ofMember(member);
         if (address == null) {
             silent.add(member.name() + " has no known HTTP address");
             return;
         }
-        try (NodeClient server = servers.open(address, PATIENCE)) {
-            histories.add(server.get("/cuts", StatusJson::readCuts));
+        try (NodeClient server = servers.open(address, TIMEOUT)) {
+            histories.add(server.get("/cuts", StatusJson::readOutages));
         } catch (CommandFailed failed) {
             silent.add(member.name() + " did not report its outages: " + failed.getMessage());
         }
     }
 
     /// Returns whether the node has converged with every other node since their last outage.
-    private static boolean hasComeTogether(OutageDocument history) {
+    private static boolean hasConverged(OutageDocument history) {
         Set<String> seen = new HashSet<>();
-        return history.cuts().stream().filter(cut -> seen.add(cut.peer())).allMatch(cut -> cut.agreedSeconds() != null);
+        return history.cuts().stream().filter(outage -> seen.add(outage.peer())).allMatch(outage -> outage.agreedSeconds() != null);
     }
 
     private String text(List<OutageDocument> histories, List<String> silent, NodeStatus status) {
         StringBuilder text = new StringBuilder();
-        List<SharedOutage> episodes =
+        List<SharedOutage> outages =
                 SharedOutage.of(histories.stream().map(this::shown).toList());
-        text.append(SharedOutageText.text(episodes));
-        if (!episodes.isEmpty()) {
+        text.append(SharedOutageText.text(outages));
+        if (!outages.isEmpty()) {
             text.append(notCounted("namespaces with a leader", namespacesWith("raft", status)))
                     .append(notCounted("paxos namespaces", namespacesWith("paxos", status)));
         }
         silent.forEach(who -> text.append(who).append('\n'));
-        boolean all = silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasComeTogether);
+        boolean all = silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasConverged);
         text.append(
-                episodes.isEmpty() && all
+                outages.isEmpty() && all
                         ? "No node remembers a network partition.\n"
                         : all ? "All nodes have converged again.\n" : "Not all nodes have converged again.\n");
         return text.toString();
@@ -152,7 +152,7 @@ public final class OutagesCommand implements Callable<Integer> {
                 history.cluster(),
                 history.at(),
                 history.cuts().stream()
-                        .filter(cut -> starts || !cut.sinceStart() || cut.objects() > 0 || cut.agreedSeconds() == null)
+                        .filter(outage -> starts || !outage.sinceStart() || outage.objects() > 0 || outage.agreedSeconds() == null)
                         .toList());
     }
 }

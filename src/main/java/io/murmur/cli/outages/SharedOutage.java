@@ -11,14 +11,14 @@ import java.util.TreeMap;
 
 /// One outage as seen by several nodes. It consists of their observations that overlap in time. Immutable.
 ///
-/// @param sights the observations, ordered by node
-record SharedOutage(List<Sight> sights) {
+/// @param observations the observations, ordered by node
+record SharedOutage(List<Observation> observations) {
 
     /// The tolerance for clock differences, and for nodes that detect an outage later than others.
-    private static final Duration SLACK = Duration.ofSeconds(3);
+    private static final Duration TOLERANCE = Duration.ofSeconds(3);
 
     /// One node's observation of an outage.
-    record Sight(String node, OutageDocument.Seen cut) {
+    record Observation(String node, OutageDocument.PeerOutage cut) {
 
         Instant from() {
             return Instant.parse(cut.from());
@@ -36,53 +36,53 @@ record SharedOutage(List<Sight> sights) {
     }
 
     SharedOutage {
-        sights = List.copyOf(sights);
+        observations = List.copyOf(observations);
     }
 
     /// Groups the observations of all nodes into outages, newest first.
     static List<SharedOutage> of(List<OutageDocument> histories) {
-        List<Sight> all = new ArrayList<>();
-        histories.forEach(history -> history.cuts().forEach(cut -> all.add(new Sight(history.node(), cut))));
-        all.sort(Comparator.comparing(Sight::from));
-        List<SharedOutage> episodes = new ArrayList<>();
-        List<Sight> open = new ArrayList<>();
+        List<Observation> all = new ArrayList<>();
+        histories.forEach(history -> history.cuts().forEach(cut -> all.add(new Observation(history.node(), cut))));
+        all.sort(Comparator.comparing(Observation::from));
+        List<SharedOutage> outages = new ArrayList<>();
+        List<Observation> open = new ArrayList<>();
         Instant end = Instant.MIN;
-        for (Sight sight : all) {
-            if (!open.isEmpty() && sight.from().minus(SLACK).isAfter(end)) {
-                episodes.addFirst(sorted(open));
+        for (Observation observation : all) {
+            if (!open.isEmpty() && observation.from().minus(TOLERANCE).isAfter(end)) {
+                outages.addFirst(sorted(open));
                 open.clear();
                 end = Instant.MIN;
             }
-            open.add(sight);
-            end = sight.until().isAfter(end) ? sight.until() : end;
+            open.add(observation);
+            end = observation.until().isAfter(end) ? observation.until() : end;
         }
         if (!open.isEmpty()) {
-            episodes.addFirst(sorted(open));
+            outages.addFirst(sorted(open));
         }
-        return episodes;
+        return outages;
     }
 
-    private static SharedOutage sorted(List<Sight> sights) {
-        List<Sight> sorted = new ArrayList<>(sights);
-        sorted.sort(Comparator.comparing(Sight::node)
-                .thenComparing(sight -> sight.cut().peer()));
+    private static SharedOutage sorted(List<Observation> observations) {
+        List<Observation> sorted = new ArrayList<>(observations);
+        sorted.sort(Comparator.comparing(Observation::node)
+                .thenComparing(observation -> observation.cut().peer()));
         return new SharedOutage(sorted);
     }
 
     Instant from() {
-        return sights.stream().map(Sight::from).min(Comparator.naturalOrder()).orElseThrow();
+        return observations.stream().map(Observation::from).min(Comparator.naturalOrder()).orElseThrow();
     }
 
     /// Returns the outcome for each listed key that was written on both sides.
     Map<String, String> conflicts() {
-        Map<String, String> fates = new TreeMap<>();
-        sights.forEach(sight -> sight.cut().keys().forEach(key -> fates.put(key.key(), key.fate())));
-        return fates;
+        Map<String, String> outcomes = new TreeMap<>();
+        observations.forEach(observation -> observation.cut().keys().forEach(key -> outcomes.put(key.key(), key.fate())));
+        return outcomes;
     }
 
     /// Returns whether more keys were written on both sides than are listed.
     boolean hasMoreConflicts() {
-        return sights.stream()
-                .anyMatch(sight -> sight.cut().conflicts() > sight.cut().keys().size());
+        return observations.stream()
+                .anyMatch(observation -> observation.cut().conflicts() > observation.cut().keys().size());
     }
 }

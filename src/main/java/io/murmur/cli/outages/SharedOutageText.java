@@ -24,18 +24,18 @@ final class SharedOutageText {
 
     private SharedOutageText() {}
 
-    static String text(List<SharedOutage> episodes) {
-        SharedOutageText reading = new SharedOutageText();
-        episodes.forEach(reading::write);
-        return reading.text.toString();
+    static String text(List<SharedOutage> outages) {
+        SharedOutageText formatter = new SharedOutageText();
+        outages.forEach(formatter::write);
+        return formatter.text.toString();
     }
 
     private void line(String line) {
         text.append(line).append('\n');
     }
 
-    private void write(SharedOutage episode) {
-        line(DAY.format(episode.from()));
+    private void write(SharedOutage outage) {
+        line(DAY.format(outage.from()));
         TextTable table = new TextTable();
         table.row(List.of(
                 "  node",
@@ -46,41 +46,41 @@ final class SharedOutageText {
                 "wrote meanwhile",
                 "then fetched",
                 "agreed after"));
-        episode.sights().forEach(sight -> table.row(row(sight)));
+        outage.observations().forEach(observation -> table.row(row(observation)));
         text.append(table.text());
-        conflicts(episode);
+        conflicts(outage);
         line("");
     }
 
-    private static List<String> row(SharedOutage.Sight sight) {
-        OutageDocument.Seen cut = sight.cut();
+    private static List<String> row(SharedOutage.Observation observation) {
+        OutageDocument.PeerOutage cut = observation.cut();
         Double agreed = cut.agreedSeconds();
         return List.of(
-                "  " + sight.node(),
+                "  " + observation.node(),
                 cut.peer(),
                 (cut.sinceStart() ? "start " : "") + TIME.format(Instant.parse(cut.from())),
-                cut.until() == null ? "now" : TIME.format(sight.until()),
+                cut.until() == null ? "now" : TIME.format(observation.until()),
                 Texts.seconds(cut.seconds()),
                 Long.toString(cut.writes()),
                 cut.objects() + " (" + Texts.bytes(cut.bytes()) + ")",
                 agreed == null ? "-" : Texts.seconds(agreed));
     }
 
-    private void conflicts(SharedOutage episode) {
-        Map<String, String> fates = episode.conflicts();
-        if (fates.isEmpty()) {
+    private void conflicts(SharedOutage outage) {
+        Map<String, String> outcomes = outage.conflicts();
+        if (outcomes.isEmpty()) {
             return;
         }
-        Map<String, Integer> byFate = new TreeMap<>();
-        fates.values().forEach(fate -> byFate.merge(fate, 1, Integer::sum));
-        String more = episode.hasMoreConflicts() ? " at least" : "";
-        line("  written on both sides:" + more + " " + fates.size() + (fates.size() == 1 ? " key" : " keys"));
-        byFate.forEach((fate, count) -> line("    " + count + " " + fate));
-        fates.entrySet().stream()
+        Map<String, Integer> byOutcome = new TreeMap<>();
+        outcomes.values().forEach(outcome -> byOutcome.merge(outcome, 1, Integer::sum));
+        String more = outage.hasMoreConflicts() ? " at least" : "";
+        line("  written on both sides:" + more + " " + outcomes.size() + (outcomes.size() == 1 ? " key" : " keys"));
+        byOutcome.forEach((outcome, count) -> line("    " + count + " " + outcome));
+        outcomes.entrySet().stream()
                 .limit(KEYS_MAX)
                 .forEach(key -> line("    \"" + key.getKey() + "\": " + key.getValue()));
-        if (fates.size() > KEYS_MAX) {
-            line("    and " + (fates.size() - KEYS_MAX) + " more: --json names them");
+        if (outcomes.size() > KEYS_MAX) {
+            line("    and " + (outcomes.size() - KEYS_MAX) + " more: --json names them");
         }
     }
 }

@@ -61,8 +61,8 @@ import picocli.CommandLine.Spec;
         })
 public final class PlanCommand implements Callable<Integer> {
 
-    private static final Duration PAUSE = Duration.ofMillis(250);
-    private static final Duration LINE_EVERY = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
     private static final String PATH = "/plan";
     private static final String COMMIT = "commit";
     private static final String WATCH = "watch";
@@ -74,7 +74,7 @@ public final class PlanCommand implements Callable<Integer> {
     private String action = "";
 
     @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "The arguments of the action.")
-    private List<String> words = List.of();
+    private List<String> arguments = List.of();
 
     @Option(names = "--lost", description = "With leave: the nodes are permanently gone.")
     private boolean lost;
@@ -104,10 +104,10 @@ public final class PlanCommand implements Callable<Integer> {
         try (NodeClient server = servers.open()) {
             PlanDocument plan = server.get(PATH, StatusJson::readPlan);
             if (action.equals("token")) {
-                out.print(new String(server.post(orderFor(plan)), StandardCharsets.UTF_8));
+                out.print(new String(server.post(actionPath(plan)), StandardCharsets.UTF_8));
                 return ExitCode.OK;
             } else if (!action.isEmpty() && !action.equals(WATCH)) {
-                plan = server.post(orderFor(plan), StatusJson::readPlan);
+                plan = server.post(actionPath(plan), StatusJson::readPlan);
             }
             boolean watches = plan.running() != null && (action.equals(WATCH) || (action.equals(COMMIT) && !noWatch));
             plan = watches ? watch(server, plan, out) : plan;
@@ -120,29 +120,29 @@ public final class PlanCommand implements Callable<Integer> {
 
     private void requireArguments() {
         boolean fits = switch (action) {
-            case "", COMMIT, WATCH, "pause", "resume", "abort", "token", "balance" -> words.isEmpty();
+            case "", COMMIT, WATCH, "pause", "resume", "abort", "token", "balance" -> arguments.isEmpty();
             case "join" -> true;
-            case "leave", "namespace" -> !words.isEmpty();
-            case "replace" -> words.size() == 1 || words.size() == 2;
-            case "weight", "zone", "address" -> words.size() == 2;
-            case "replicas" -> words.size() == 1;
-            default -> throw wrong("There is no action " + action + ".");
+            case "leave", "namespace" -> !arguments.isEmpty();
+            case "replace" -> arguments.size() == 1 || arguments.size() == 2;
+            case "weight", "zone", "address" -> arguments.size() == 2;
+            case "replicas" -> arguments.size() == 1;
+            default -> throw usageError("There is no action " + action + ".");
         };
         if (!fits) {
-            throw wrong("The action " + action + " takes other arguments.");
+            throw usageError("The action " + action + " takes other arguments.");
         } else if (lost && !action.equals("leave")) {
-            throw wrong("--lost can be used only with leave.");
+            throw usageError("--lost can be used only with leave.");
         }
     }
 
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(Objects.requireNonNull(spec).commandLine(), sentence);
+    private ParameterException usageError(String message) {
+        return new ParameterException(Objects.requireNonNull(spec).commandLine(), message);
     }
 
-    private String orderFor(PlanDocument plan) {
+    private String actionPath(PlanDocument plan) {
         StringBuilder path =
                 new StringBuilder(PATH + "?cluster=" + plan.cluster() + "&action=" + (lost ? "lose" : action));
-        words.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
+        arguments.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
         return path.toString();
     }
 
@@ -157,11 +157,11 @@ public final class PlanCommand implements Callable<Integer> {
             if (isTerminal && !json) {
                 out.print("\r" + PlanText.lineOf(progress) + "\u001b[K");
             } else if (!json && System.nanoTime() - lineNanos >= 0) {
-                lineNanos += LINE_EVERY.toNanos();
+                lineNanos += PROGRESS_INTERVAL.toNanos();
                 out.println(PlanText.lineOf(progress));
             }
             out.flush();
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             plan = server.get(PATH, StatusJson::readPlan);
         }
         out.print(isTerminal && !json ? "\r\u001b[K" : "");

@@ -9,7 +9,7 @@ import java.util.List;
 
 final class PlanText {
 
-    private static final int BAR = 20;
+    private static final int BAR_WIDTH = 20;
 
     private PlanText() {}
 
@@ -80,8 +80,8 @@ final class PlanText {
     /// Formats the progress of a plan as one line.
     static String lineOf(PlanDocument.Progress progress) {
         int done = progress.moves() - progress.movesLeft();
-        int filled = progress.moves() == 0 ? 0 : BAR * done / progress.moves();
-        StringBuilder line = new StringBuilder("[" + "#".repeat(filled) + "-".repeat(BAR - filled) + "] " + done
+        int filled = progress.moves() == 0 ? 0 : BAR_WIDTH * done / progress.moves();
+        StringBuilder line = new StringBuilder("[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + done
                 + " of " + progress.moves() + " moves");
         Double secondsLeft = progress.secondsLeft();
         if (progress.paused()) {

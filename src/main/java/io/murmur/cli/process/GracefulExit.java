@@ -28,9 +28,9 @@ public final class GracefulExit {
     /// Runs `body` to completion and returns its exit code.
     ///
     /// @param stop asks `body` to return soon; called at most once, from another thread
-    /// @param limitMillis how long `body` may take to return after `stop` was called
-    public int run(Callable<Integer> body, Runnable stop, long limitMillis) throws Exception {
-        process.onShutdown(() -> shutDown(stop, limitMillis));
+    /// @param timeoutMillis how long `body` may take to return after `stop` was called
+    public int run(Callable<Integer> body, Runnable stop, long timeoutMillis) throws Exception {
+        process.onShutdown(() -> shutDown(stop, timeoutMillis));
         try {
             int code = body.call();
             ended.complete(code);
@@ -41,19 +41,19 @@ public final class GracefulExit {
         }
     }
 
-    private void shutDown(Runnable stop, long limitMillis) {
+    private void shutDown(Runnable stop, long timeoutMillis) {
         if (ended.isDone()) {
             return;
         }
         Thread.ofPlatform().name("murmur-stop").daemon(true).start(stop);
-        process.halt(exitCode(limitMillis));
+        process.halt(exitCode(timeoutMillis));
     }
 
-    private int exitCode(long limitMillis) {
+    private int exitCode(long timeoutMillis) {
         try {
-            return ended.get(limitMillis, TimeUnit.MILLISECONDS);
+            return ended.get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException late) {
-            process.say("murmur: did not stop within " + limitMillis + " ms; exiting anyway");
+            process.printError("murmur: did not stop within " + timeoutMillis + " ms; exiting anyway");
             return ExitCode.FAILURE;
         }
     }

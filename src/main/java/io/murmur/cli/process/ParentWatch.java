@@ -22,7 +22,7 @@ public final class ParentWatch {
                 read = process.readByte();
             }
         } catch (IOException gone) {
-            process.say("murmur: standard input is gone: " + gone.getMessage());
+            process.printError("murmur: standard input is gone: " + gone.getMessage());
         }
         process.exit(ExitCode.OK);
     }

@@ -26,8 +26,8 @@ public interface ProcessControl {
         }
 
         @Override
-        public void say(String sentence) {
-            System.err.println(sentence);
+        public void printError(String message) {
+            System.err.println(message);
         }
 
         @Override
@@ -47,7 +47,7 @@ public interface ProcessControl {
     void halt(int code);
 
     /// Writes a line to standard error.
-    void say(String sentence);
+    void printError(String message);
 
     /// Returns the next byte of standard input, or -1 at the end of the input.
     int readByte() throws IOException;

@@ -44,8 +44,8 @@ import picocli.CommandLine.Spec;
         })
 public final class RecoverCommand implements Callable<Integer> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -85,28 +85,28 @@ public final class RecoverCommand implements Callable<Integer> {
             try {
                 server.get(query);
             } catch (CommandFailed refused) {
-                throw explained(refused, server.status());
+                throw withBackupNote(refused, server.status());
             }
-            List<Address> left = addressesOf(server.status());
-            List<RecoveryDocument> remains = ask(left);
-            String superseded = SupersededBackups.refusal(remains);
+            List<Address> remaining = addressesOf(server.status());
+            List<RecoveryDocument> reports = fetchReports(remaining);
+            String superseded = SupersededBackups.refusal(reports);
             if (superseded != null && !keepNewer) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         "Not done: " + superseded + " To continue with the newer data instead, add --keep-newer.");
             }
-            out.print(LossWarning.text(remains, gone(server.status())));
-            out.print(SupersededBackups.note(remains));
+            out.print(LossWarning.text(reports, lostNodes(server.status())));
+            out.print(SupersededBackups.note(reports));
             if (!acceptLoss) {
                 out.println("Nothing was done. To continue with these nodes, add --accept-loss.");
                 out.flush();
                 return ExitCode.FAILURE;
             }
             RecoveryDocument declared =
-                    server.post(query + "&cluster=" + remains.getFirst().cluster(), StatusJson::readRemains);
+                    server.post(query + "&cluster=" + reports.getFirst().cluster(), StatusJson::readRecovery);
             out.println("Declared. The nodes are exchanging their remaining data.");
             out.flush();
-            boolean isDone = awaitServing(left, declared.recoveries(), out);
+            boolean isDone = awaitServing(remaining, declared.recoveries(), out);
             out.println(
                     isDone
                             ? "The nodes serve reads and writes again."
@@ -119,11 +119,11 @@ public final class RecoverCommand implements Callable<Integer> {
 
     /// Extends a refusal with what has happened to restored backups, because the operator may expect this command
     /// to bring their data back.
-    private CommandFailed explained(CommandFailed refused, NodeStatus status) throws InterruptedException {
+    private CommandFailed withBackupNote(CommandFailed refused, NodeStatus status) throws InterruptedException {
         try {
-            List<RecoveryDocument> remains = ask(addressesOf(status));
-            String superseded = SupersededBackups.refusal(remains);
-            String more = superseded == null ? SupersededBackups.note(remains).strip() : "But " + superseded;
+            List<RecoveryDocument> reports = fetchReports(addressesOf(status));
+            String superseded = SupersededBackups.refusal(reports);
+            String more = superseded == null ? SupersededBackups.note(reports).strip() : "But " + superseded;
             return new CommandFailed(refused.exitCode(), (refused.getMessage() + " " + more).strip());
         } catch (CommandFailed unanswered) {
             return refused;
@@ -144,48 +144,48 @@ public final class RecoverCommand implements Callable<Integer> {
         return addresses;
     }
 
-    private List<String> gone(NodeStatus status) {
+    private List<String> lostNodes(NodeStatus status) {
         return status.members().stream()
                 .map(NodeStatus.Member::name)
                 .filter(name -> !nodes.contains(name))
                 .toList();
     }
 
-    private List<RecoveryDocument> ask(List<Address> left) throws CommandFailed, InterruptedException {
-        List<RecoveryDocument> remains = new ArrayList<>();
-        for (Address address : left) {
-            try (NodeClient server = servers.open(address, PATIENCE)) {
-                remains.add(server.get("/recover", StatusJson::readRemains));
+    private List<RecoveryDocument> fetchReports(List<Address> remaining) throws CommandFailed, InterruptedException {
+        List<RecoveryDocument> reports = new ArrayList<>();
+        for (Address address : remaining) {
+            try (NodeClient server = servers.open(address, TIMEOUT)) {
+                reports.add(server.get("/recover", StatusJson::readRecovery));
             }
         }
-        return remains;
+        return reports;
     }
 
     /// Waits until the remaining nodes serve, and returns false if they do not in time. Prints what the nodes are
     /// waiting for whenever that changes.
-    private boolean awaitServing(List<Address> left, long recoveries, PrintWriter out) throws InterruptedException {
+    private boolean awaitServing(List<Address> remaining, long recoveries, PrintWriter out) throws InterruptedException {
         long until = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
-        Set<String> told = Set.of();
+        Set<String> printed = Set.of();
         while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {
             Set<String> waits = new TreeSet<>();
-            for (Address address : left) {
+            for (Address address : remaining) {
                 waits.addAll(waitsOf(address, recoveries));
             }
             if (waits.isEmpty()) {
                 return true;
-            } else if (!waits.equals(told)) {
+            } else if (!waits.equals(printed)) {
                 out.println("Waiting for " + String.join("; ", waits) + ".");
                 out.flush();
-                told = waits;
+                printed = waits;
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         return false;
     }
 
     private List<String> waitsOf(Address address, long recoveries) throws InterruptedException {
-        try (NodeClient server = servers.open(address, PATIENCE)) {
-            RecoveryDocument node = server.get("/recover?progress=true", StatusJson::readRemains);
+        try (NodeClient server = servers.open(address, TIMEOUT)) {
+            RecoveryDocument node = server.get("/recover?progress=true", StatusJson::readRecovery);
             List<String> waits = new ArrayList<>(Objects.requireNonNullElse(node.waitsFor(), List.of()));
             if (node.recoveries() < recoveries) {
                 return List.of(node.node() + " to learn of the recovery");
@@ -193,7 +193,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 waits.add(node.node() + " to be filled");
             }
             return waits;
-        } catch (CommandFailed away) {
+        } catch (CommandFailed unreachable) {
             return List.of("an answer from " + address);
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// replaced them.
 final class SupersededBackups {
 
-    private static final String WAY_BACK = "To go back to the copies, stop all nodes, restore every node again or empty its"
+    private static final String ROLLBACK_ADVICE = "To go back to the copies, stop all nodes, restore every node again or empty its"
  + " data directory, and only then start them.";
 
     private SupersededBackups() {}
@@ -23,17 +23,17 @@ final class SupersededBackups {
         return superseded.isEmpty() || !named.stream().allMatch(SupersededBackups::isRestored)
                 ? null
                 : "nodes that were still running have superseded the copies restored on " + superseded
-                        + " with their newer data. " + WAY_BACK;
+                        + " with their newer data. " + ROLLBACK_ADVICE;
     }
 
     /// Returns a note if only some of the nodes were restored, and otherwise an empty string. In that case the
     /// operator presumably wants the newest data.
     static String note(List<RecoveryDocument> named) {
-        String whole = namesOf(named, node -> !isRestored(node));
+        String intact = namesOf(named, node -> !isRestored(node));
         String restored = namesOf(named, SupersededBackups::isRestored);
-        return whole.isEmpty() || restored.isEmpty()
+        return intact.isEmpty() || restored.isEmpty()
                 ? ""
-                : "The newer data of " + whole + " supersedes what was restored on " + restored + ". " + WAY_BACK
+                : "The newer data of " + intact + " supersedes what was restored on " + restored + ". " + ROLLBACK_ADVICE
                         + "\n";
     }
 

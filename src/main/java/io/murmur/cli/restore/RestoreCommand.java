@@ -61,7 +61,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private @Nullable String name;
 
     @Mixin
-    private final SelectionOptions selecting = new SelectionOptions();
+    private final SelectionOptions selectionOptions = new SelectionOptions();
 
     @Mixin
     private final RestoreOptions options = new RestoreOptions();
@@ -84,9 +84,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, CommandFailed, InterruptedException {
-        selecting.check(spec.commandLine());
+        selectionOptions.check(spec.commandLine());
         RestoreSettings settings = options.settings();
-        if (settings.wantsUsers() && (settings.skipsUsers() || !selecting.selectsAll())) {
+        if (settings.wantsUsers() && (settings.skipsUsers() || !selectionOptions.selectsAll())) {
             throw new ParameterException(
                     spec.commandLine(), "--users cannot be combined with --skip-users, or with a selection of keys.");
         }
@@ -104,9 +104,9 @@ public final class RestoreCommand implements Callable<Integer> {
                 out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
             }
             out.flush();
-            SelectedKeys keys = new SelectedKeys(archive, backup, selecting.of(backup.state()));
+            SelectedKeys keys = new SelectedKeys(archive, backup, selectionOptions.of(backup.state()));
             ProgressLine progress = new ProgressLine(out, isTerminal);
-            new Restore(keys, TargetCluster.of(node, progress::say), settings, out, progress)
+            new Restore(keys, TargetCluster.of(node, progress::printLine), settings, out, progress)
                     .run(clusterId.equals(backup.clusterId()));
             return ExitCode.OK;
         } catch (DamagedFile damaged) {

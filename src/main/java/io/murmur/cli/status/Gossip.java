@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /// this command. Immutable.
 ///
 /// @param viewer the node that received the gossip
-record Gossip(NodeStatus viewer, NodeStatus.Heard heard) {
+record Gossip(NodeStatus viewer, NodeStatus.GossipReport heard) {
 
     /// Returns the newest gossip about the node of `row` among all nodes that replied, or null if there is none.
-    static @Nullable Gossip newestOf(ClusterPicture picture, ClusterPicture.Row row) {
+    static @Nullable Gossip newestOf(ClusterOverview overview, ClusterOverview.Row row) {
         Gossip newest = null;
-        for (NodeStatus viewer : picture.answered()) {
-            NodeStatus.Member seen = ClusterPicture.sight(viewer, row);
-            NodeStatus.Heard heard = seen == null || seen.self() ? null : seen.heard();
+        for (NodeStatus viewer : overview.answered()) {
+            NodeStatus.Member seen = ClusterOverview.memberSeenBy(viewer, row);
+            NodeStatus.GossipReport heard = seen == null || seen.self() ? null : seen.heard();
             if (heard != null
                     && (newest == null || heard.ageSeconds() < newest.heard().ageSeconds())) {
                 newest = new Gossip(viewer, heard);
@@ -25,7 +25,7 @@ record Gossip(NodeStatus viewer, NodeStatus.Heard heard) {
         return newest;
     }
 
-    List<String> cells(ClusterPicture.Row row) {
+    List<String> cells(ClusterOverview.Row row) {
         Double roundTrip = roundTripTo(row.name());
         return List.of(
                 row.name(),
@@ -41,7 +41,7 @@ record Gossip(NodeStatus viewer, NodeStatus.Heard heard) {
     /// unknown.
     private @Nullable Double roundTripTo(String name) {
         for (NodeStatus.Member member : viewer.members()) {
-            NodeStatus.Heard own = member.self() ? member.heard() : null;
+            NodeStatus.GossipReport own = member.self() ? member.heard() : null;
             if (own != null) {
                 return own.roundTripSeconds().get(name);
             }

@@ -72,23 +72,23 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed {
-        boolean guessing = addresses.isEmpty();
+        boolean usesDefaults = addresses.isEmpty();
         LoginOptions.Target target = login.target(addresses);
-        ClusterPicture picture;
+        ClusterOverview overview;
         try (StatusQuery query = new StatusQuery(
                 target.http(),
                 Objects.requireNonNullElse(timeout, FIRST_TIMEOUT),
                 Objects.requireNonNullElse(timeout, TIMEOUT))) {
-            picture = guessing ? query.find(target.groups()) : ClusterPicture.of(query.ask(addresses), List.of());
+            overview = usesDefaults ? query.find(target.groups()) : ClusterOverview.of(query.ask(addresses), List.of());
         }
-        if (guessing && !picture.isSomebodyThere()) {
+        if (usesDefaults && !overview.hasAnyResponse()) {
             PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
             err.println("murmur: no node was found on this machine; " + Address.ADVICE);
             err.flush();
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        out.print(json ? StatusDocument.text(picture) : StatusText.text(picture));
+        out.print(json ? StatusDocument.text(overview) : StatusText.text(overview));
         out.flush();
-        return picture.isHealthy() ? 0 : 1;
+        return overview.isHealthy() ? 0 : 1;
     }
 }

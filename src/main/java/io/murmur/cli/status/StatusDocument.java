@@ -8,14 +8,14 @@ import java.util.List;
 /// @param healthy whether every node replied and is ready, and no partition lacks a replica
 /// @param warnings a message for each problem
 /// @param nodes each node with its status, or with the reason why it did not reply
-record StatusDocument(boolean healthy, List<String> warnings, List<ClusterPicture.Row> nodes) {
+record StatusDocument(boolean healthy, List<String> warnings, List<ClusterOverview.Row> nodes) {
 
     StatusDocument {
         warnings = List.copyOf(warnings);
         nodes = List.copyOf(nodes);
     }
 
-    static String text(ClusterPicture picture) {
-        return Json.of(new StatusDocument(picture.isHealthy(), Warnings.of(picture), picture.rows()));
+    static String text(ClusterOverview overview) {
+        return Json.of(new StatusDocument(overview.isHealthy(), Warnings.of(overview), overview.rows()));
     }
 }

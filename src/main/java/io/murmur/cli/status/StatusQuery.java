@@ -48,101 +48,101 @@ final class StatusQuery implements AutoCloseable {
     ///
     /// If no node replies, the result lists all failures of the first group. It also lists the failures of the
     /// other groups, except for refused connections.
-    ClusterPicture find(List<List<Address>> groups) {
-        List<Answer> silent = new ArrayList<>();
+    ClusterOverview find(List<List<Address>> groups) {
+        List<StatusResult> silent = new ArrayList<>();
         for (List<Address> group : groups) {
-            List<Answer> answers = ask(group);
-            ClusterPicture picture = ClusterPicture.of(answers, group);
-            if (!picture.answered().isEmpty()) {
-                return picture;
+            List<StatusResult> answers = ask(group);
+            ClusterOverview overview = ClusterOverview.of(answers, group);
+            if (!overview.answered().isEmpty()) {
+                return overview;
             }
             boolean isFirst = silent.isEmpty();
             answers.stream().filter(answer -> isFirst || !isRefused(answer)).forEach(silent::add);
         }
-        return ClusterPicture.of(silent, List.of());
+        return ClusterOverview.of(silent, List.of());
     }
 
-    private static boolean isRefused(Answer answer) {
-        return answer instanceof Answer.Silent(_, var reason, _) && reason.equals(REFUSED);
+    private static boolean isRefused(StatusResult answer) {
+        return answer instanceof StatusResult.Failed(_, var reason, _) && reason.equals(REFUSED);
     }
 
     /// Queries the addresses in `first` and all members discovered through them. Returns the results in the order
     /// of the requests.
-    List<Answer> ask(List<Address> first) {
+    List<StatusResult> ask(List<Address> first) {
         Set<Address> asked = new LinkedHashSet<>();
-        List<Answer> answers = new ArrayList<>();
+        List<StatusResult> answers = new ArrayList<>();
         List<Address> next = first;
-        Duration patience = firstTimeout;
+        Duration requestTimeout = firstTimeout;
         while (!next.isEmpty()) {
-            List<CompletableFuture<Answer>> questions = new ArrayList<>();
+            List<CompletableFuture<StatusResult>> requests = new ArrayList<>();
             for (Address address : next) {
                 if (asked.size() < ADDRESSES_MAX && asked.add(address)) {
-                    questions.add(question(address, patience));
+                    requests.add(requestStatus(address, requestTimeout));
                 }
             }
-            questions.forEach(question -> answers.add(question.join()));
-            next = unheard(answers, asked);
-            patience = timeout;
+            requests.forEach(requestStatus -> answers.add(requestStatus.join()));
+            next = pendingAddresses(answers, asked);
+            requestTimeout = timeout;
         }
         return answers;
     }
 
     /// Returns the HTTP addresses that are still to be queried. Leaves out members that have already replied at
     /// another address.
-    private static List<Address> unheard(List<Answer> answers, Set<Address> asked) {
-        Set<String> heard = new TreeSet<>();
+    private static List<Address> pendingAddresses(List<StatusResult> answers, Set<Address> asked) {
+        Set<String> repliedIds = new TreeSet<>();
         List<NodeStatus.Member> named = new ArrayList<>();
-        for (Answer answer : answers) {
-            if (answer instanceof Answer.Told(_, NodeStatus status)) {
-                heard.add(status.node().id());
+        for (StatusResult answer : answers) {
+            if (answer instanceof StatusResult.Received(_, NodeStatus status)) {
+                repliedIds.add(status.node().id());
                 named.addAll(status.members());
             }
         }
-        Set<Address> unheard = new LinkedHashSet<>();
+        Set<Address> pendingAddresses = new LinkedHashSet<>();
         for (NodeStatus.Member member : named) {
             String id = member.id();
             Address address = Address.ofMember(member);
-            if (address != null && (id == null || !heard.contains(id))) {
-                unheard.add(address);
+            if (address != null && (id == null || !repliedIds.contains(id))) {
+                pendingAddresses.add(address);
             }
         }
-        unheard.removeAll(asked);
-        return asked.size() < ADDRESSES_MAX ? List.copyOf(unheard) : List.of();
+        pendingAddresses.removeAll(asked);
+        return asked.size() < ADDRESSES_MAX ? List.copyOf(pendingAddresses) : List.of();
     }
 
-    private CompletableFuture<Answer> question(Address address, Duration patience) {
+    private CompletableFuture<StatusResult> requestStatus(Address address, Duration requestTimeout) {
         HttpRequest request = http.request(address, "/status")
-                .timeout(patience)
+                .timeout(requestTimeout)
                 .header("Accept", "application/json")
                 .build();
         return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), BYTES_MAX))
                 .handle((response, failure) ->
-                        failure == null ? read(address, response) : silent(address, failure, patience));
+                        failure == null ? read(address, response) : silent(address, failure, requestTimeout));
     }
 
-    private Answer read(Address address, HttpResponse<byte[]> response) {
+    private StatusResult read(Address address, HttpResponse<byte[]> response) {
         if (response.statusCode() != 200) {
             String advice = http.advice(response.statusCode());
             String reason = "HTTP " + response.statusCode() + (advice.isEmpty() ? "" : ". " + advice);
-            return new Answer.Silent(address, reason, true);
+            return new StatusResult.Failed(address, reason, true);
         }
         try {
-            return new Answer.Told(address, StatusJson.read(response.body()));
+            return new StatusResult.Received(address, StatusJson.read(response.body()));
         } catch (IOException _) {
-            return new Answer.Silent(address, "it is not a Murmur node", true);
+            return new StatusResult.Failed(address, "it is not a Murmur node", true);
         }
     }
 
-    private Answer.Silent silent(Address address, Throwable failure, Duration patience) {
+    private StatusResult.Failed silent(Address address, Throwable failure, Duration requestTimeout) {
         Throwable cause = failure instanceof CompletionException ? Objects.requireNonNull(failure.getCause()) : failure;
         return switch (cause) {
             case HttpTimeoutException _ ->
-                new Answer.Silent(address, "no answer within " + patience.toMillis() + " ms", false);
+                new StatusResult.Failed(address, "no answer within " + requestTimeout.toMillis() + " ms", false);
             case ConnectException refused -> {
                 boolean isUnknown = refused.getCause() instanceof UnresolvedAddressException;
-                yield new Answer.Silent(address, isUnknown ? "unknown host" : REFUSED, false);
+                yield new StatusResult.Failed(address, isUnknown ? "unknown host" : REFUSED, false);
             }
-            default -> new Answer.Silent(address, http.reason(cause), true);
+            default -> new StatusResult.Failed(address, http.reason(cause), true);
         };
     }
 

@@ -18,29 +18,29 @@ final class StatusText {
 
     private StatusText() {}
 
-    static String text(ClusterPicture picture) {
+    static String text(ClusterOverview overview) {
         StringBuilder text = new StringBuilder();
-        List<String> warnings = Warnings.of(picture);
+        List<String> warnings = Warnings.of(overview);
         warnings.forEach(warning -> text.append("! ").append(warning).append('\n'));
-        if (picture.answered().isEmpty()) {
-            return text.append(picture.isSomebodyThere() ? "No node returned its status.\n" : "No node answered.\n")
+        if (overview.answered().isEmpty()) {
+            return text.append(overview.hasAnyResponse() ? "No node returned its status.\n" : "No node answered.\n")
                     .toString();
         }
         if (warnings.isEmpty()) {
-            int count = picture.rows().size();
+            int count = overview.rows().size();
             text.append(count == 1 ? "The only node is ready.\n" : "All " + count + " nodes are ready.\n");
         }
         return text.append('\n')
-                .append(cluster(picture))
-                .append(nodes(picture))
+                .append(cluster(overview))
+                .append(nodes(overview))
                 .append('\n')
-                .append(sights(picture))
-                .append(gossip(picture))
+                .append(reachabilityTable(overview))
+                .append(gossip(overview))
                 .toString();
     }
 
-    private static String cluster(ClusterPicture picture) {
-        for (NodeStatus status : picture.answered()) {
+    private static String cluster(ClusterOverview overview) {
+        for (NodeStatus status : overview.answered()) {
             NodeStatus.Cluster cluster = status.cluster();
             if (cluster != null) {
                 StringBuilder text = new StringBuilder("Cluster " + cluster.id() + ": " + cluster.partitions()
@@ -49,16 +49,16 @@ final class StatusText {
                 cluster.namespaces()
                         .forEach(namespace ->
                                 text.append(", ").append(namespace.name()).append(rulesOf(namespace)));
-                return text.append('\n').append(leaders(picture)).append('\n').toString();
+                return text.append('\n').append(leaders(overview)).append('\n').toString();
             }
         }
         return "";
     }
 
     /// Returns a line for each namespace that has a leader. No leader is elected until the first command needs one.
-    private static String leaders(ClusterPicture picture) {
+    private static String leaders(ClusterOverview overview) {
         Map<String, List<String>> leaders = new TreeMap<>();
-        for (NodeStatus status : picture.answered()) {
+        for (NodeStatus status : overview.answered()) {
             Map<String, Integer> leads =
                     status.led() == null ? Map.of() : status.led().leads();
             leads.forEach((namespace, count) -> leaders.computeIfAbsent(namespace, _ -> new ArrayList<>())
@@ -70,15 +70,15 @@ final class StatusText {
         return text.toString();
     }
 
-    private static String nodes(ClusterPicture picture) {
+    private static String nodes(ClusterOverview overview) {
         TextTable table = new TextTable();
         table.row(List.of("node", "state", "id", "epoch", "keys", "reads/s", "writes/s", "disk free"));
-        picture.rows().forEach(row -> table.row(node(row)));
+        overview.rows().forEach(row -> table.row(node(row)));
         double reads = 0;
         double writes = 0;
         long keys = 0;
         long most = 0;
-        for (NodeStatus status : picture.answered()) {
+        for (NodeStatus status : overview.answered()) {
             reads += status.traffic().readsPerSecond();
             writes += status.traffic().writesPerSecond();
             keys += status.keys().ownedFirst();
@@ -87,13 +87,13 @@ final class StatusText {
         // The sum misses keys whose first replica did not reply. The cluster has at least as many keys as any single
         // node.
         keys = Math.max(keys, most);
-        boolean complete = picture.answered().size() == picture.rows().size();
+        boolean complete = overview.answered().size() == overview.rows().size();
         table.row(
                 List.of("all", "", "", "", (complete ? "" : ">= ") + keys, Texts.rate(reads), Texts.rate(writes), ""));
         return table.text();
     }
 
-    private static List<String> node(ClusterPicture.Row row) {
+    private static List<String> node(ClusterOverview.Row row) {
         NodeStatus status = row.status();
         if (status == null) {
             return List.of(row.name(), "no answer", UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
@@ -112,15 +112,15 @@ final class StatusText {
                 Texts.bytes(status.disk().freeBytes()) + (status.disk().hasRoom() ? "" : ", full"));
     }
 
-    private static String sights(ClusterPicture picture) {
+    private static String reachabilityTable(ClusterOverview overview) {
         TextTable table = new TextTable();
         List<String> head = new ArrayList<>(List.of("sees"));
-        picture.rows().forEach(row -> head.add(row.name()));
+        overview.rows().forEach(row -> head.add(row.name()));
         table.row(head);
-        for (ClusterPicture.Row viewer : picture.rows()) {
+        for (ClusterOverview.Row viewer : overview.rows()) {
             List<String> cells = new ArrayList<>(List.of(viewer.name()));
-            for (ClusterPicture.Row seen : picture.rows()) {
-                cells.add(sight(viewer.status(), seen));
+            for (ClusterOverview.Row seen : overview.rows()) {
+                cells.add(reachability(viewer.status(), seen));
             }
             table.row(cells);
         }
@@ -129,23 +129,23 @@ final class StatusText {
 
     /// Formats the figures that nodes have published by gossip. This includes nodes that did not reply to this
     /// command.
-    private static String gossip(ClusterPicture picture) {
+    private static String gossip(ClusterOverview overview) {
         TextTable table = new TextTable();
         table.row(List.of("by gossip", "heard", "from", "ops/s", "in flight", "disk free", "round trip"));
         boolean any = false;
-        for (ClusterPicture.Row row : picture.rows()) {
-            Gossip newest = Gossip.newestOf(picture, row);
+        for (ClusterOverview.Row row : overview.rows()) {
+            Gossip newest = Gossip.newestOf(overview, row);
             any |= newest != null;
             table.row(newest == null ? List.of(row.name(), "nothing") : newest.cells(row));
         }
         return any ? "\n" + table.text() : "";
     }
 
-    private static String sight(@Nullable NodeStatus viewer, ClusterPicture.Row seen) {
+    private static String reachability(@Nullable NodeStatus viewer, ClusterOverview.Row seen) {
         if (viewer == null) {
             return UNKNOWN;
         }
-        NodeStatus.Member member = ClusterPicture.sight(viewer, seen);
+        NodeStatus.Member member = ClusterOverview.memberSeenBy(viewer, seen);
         if (member == null) {
             return "unknown";
         }

@@ -14,21 +14,21 @@ import java.util.function.Function;
 /// Builds the warnings of `murmur status`, with the most serious problems first.
 final class Warnings {
 
-    private final ClusterPicture picture;
+    private final ClusterOverview overview;
     private final List<String> found = new ArrayList<>();
 
-    private Warnings(ClusterPicture picture) {
-        this.picture = picture;
+    private Warnings(ClusterOverview overview) {
+        this.overview = overview;
     }
 
-    static List<String> of(ClusterPicture picture) {
-        Warnings warnings = new Warnings(picture);
-        warnings.look();
+    static List<String> of(ClusterOverview overview) {
+        Warnings warnings = new Warnings(overview);
+        warnings.collect();
         return List.copyOf(warnings.found);
     }
 
-    private void look() {
-        for (ClusterPicture.Row row : picture.rows()) {
+    private void collect() {
+        for (ClusterOverview.Row row : overview.rows()) {
             if (row.status() == null) {
                 String where =
                         row.address().isEmpty() || row.address().equals(row.name()) ? "" : " at " + row.address();
@@ -42,28 +42,28 @@ final class Warnings {
                         + " disk: " + row.status().node().detail());
             }
         }
-        if (picture.partitionsWithLostReplica() > 0) {
-            found.add(picture.partitionsWithLostReplica()
+        if (overview.partitionsWithLostReplica() > 0) {
+            found.add(overview.partitionsWithLostReplica()
                     + " partitions lack the replica of a lost node; until it is rebuilt,"
                     + " they tolerate fewer failures. murmur plan shows what the rebuild is waiting for");
         }
-        disagreement("the cluster they belong to", NodeStatus.Cluster::id);
-        disagreement("the epoch of the partition map", cluster -> String.valueOf(cluster.placementEpoch()));
+        checkAgreement("the cluster they belong to", NodeStatus.Cluster::id);
+        checkAgreement("the epoch of the partition map", cluster -> String.valueOf(cluster.placementEpoch()));
 
-        picture.answered().forEach(this::overruled);
-        picture.answered().forEach(this::partitions);
-        for (NodeStatus viewer : picture.answered()) {
-            picture.rows().forEach(seen -> blindness(viewer, seen));
+        overview.answered().forEach(this::overruled);
+        overview.answered().forEach(this::partitions);
+        for (NodeStatus viewer : overview.answered()) {
+            overview.rows().forEach(seen -> checkReachability(viewer, seen));
         }
         blockedTransactions();
-        found.addAll(NodeWarnings.of(picture.answered()));
+        found.addAll(NodeWarnings.of(overview.answered()));
     }
 
     /// Warns about blocked transactions. Every node knows all of them, so the reports of the nodes are merged and
     /// not added up.
     private void blockedTransactions() {
         Map<List<String>, NodeStatus.BlockedTransactions> merged = new LinkedHashMap<>();
-        picture.answered().stream()
+        overview.answered().stream()
                 .map(NodeStatus::blockedTransactions)
                 .filter(Objects::nonNull)
                 .flatMap(List::stream)
@@ -82,17 +82,17 @@ final class Warnings {
 
     /// Warns if nodes report different values for a property of the cluster. Nodes with the same value are listed
     /// together.
-    private void disagreement(String what, Function<NodeStatus.Cluster, String> value) {
-        Map<String, List<String>> saying = new TreeMap<>();
-        for (NodeStatus status : picture.answered()) {
+    private void checkAgreement(String what, Function<NodeStatus.Cluster, String> value) {
+        Map<String, List<String>> nodesByValue = new TreeMap<>();
+        for (NodeStatus status : overview.answered()) {
             if (status.cluster() != null) {
-                saying.computeIfAbsent(value.apply(status.cluster()), _ -> new ArrayList<>())
+                nodesByValue.computeIfAbsent(value.apply(status.cluster()), _ -> new ArrayList<>())
                         .add(status.node().name());
             }
         }
-        if (saying.size() > 1) {
+        if (nodesByValue.size() > 1) {
             List<String> sides = new ArrayList<>();
-            saying.forEach(
+            nodesByValue.forEach(
                     (said, names) -> sides.add(Texts.and(names) + (names.size() == 1 ? " says " : " say ") + said));
             found.add("the nodes disagree about " + what + ": " + String.join(", ", sides));
         }
@@ -101,7 +101,7 @@ final class Warnings {
     private void overruled(NodeStatus status) {
         NodeStatus.Cluster cluster = status.cluster();
         if (cluster != null && cluster.overruled() != null) {
-            cluster.overruled().forEach(sentence -> found.add(status.node().name() + ": " + sentence));
+            cluster.overruled().forEach(message -> found.add(status.node().name() + ": " + message));
         }
     }
 
@@ -130,15 +130,15 @@ final class Warnings {
 
     /// Warns if `viewer` cannot reach the node `seen`. Skips a node that did not reply, because that node has its
     /// own warning.
-    private void blindness(NodeStatus viewer, ClusterPicture.Row seen) {
-        NodeStatus.Member sight = ClusterPicture.sight(viewer, seen);
+    private void checkReachability(NodeStatus viewer, ClusterOverview.Row seen) {
+        NodeStatus.Member view = ClusterOverview.memberSeenBy(viewer, seen);
         String name = viewer.node().name();
-        if (seen.status() == null || (sight != null && (sight.self() || sight.reachable()))) {
+        if (seen.status() == null || (view != null && (view.self() || view.reachable()))) {
             return;
         }
         found.add(
-                sight == null
+                view == null
                         ? name + " does not know " + seen.name()
-                        : name + " has not reached " + seen.name() + " for " + Texts.span(sight.forSeconds()));
+                        : name + " has not reached " + seen.name() + " for " + Texts.span(view.forSeconds()));
     }
 }

@@ -33,10 +33,10 @@ public final class TrainingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws BadSettings, RefusedStart, IOException, InterruptedException {
-        Path folder = Files.createTempDirectory("murmur-rehearsal");
+        Path directory = Files.createTempDirectory("murmur-rehearsal");
         try {
             List<Integer> ports = freePorts(3);
-            RunningNode node = launcher.start(settings(folder, ports), false);
+            RunningNode node = launcher.start(settings(directory, ports), false);
             try {
                 TrainingWorkload.run(ports.get(0), ports.get(1));
             } finally {
@@ -44,12 +44,12 @@ public final class TrainingCommand implements Callable<Integer> {
                 node.awaitEnd();
             }
         } finally {
-            Directories.delete(folder);
+            Directories.delete(directory);
         }
         return ExitCode.OK;
     }
 
-    private static NodeSettings settings(Path folder, List<Integer> ports) throws BadSettings {
+    private static NodeSettings settings(Path directory, List<Integer> ports) throws BadSettings {
         return NodeSettings.read(ConfigFactory.parseString("""
             murmur {
               node { name = rehearsal, host = "127.0.0.1", data = %s }
@@ -61,7 +61,7 @@ public final class TrainingCommand implements Callable<Integer> {
               access.users.trainee { password = "for the JVM to see how it is checked", rules = "+@all" }
             }
             """.formatted(
-                ConfigUtil.quoteString(folder.toString()), ports.get(0), ports.get(1), ports.get(2), ports.get(2))));
+                ConfigUtil.quoteString(directory.toString()), ports.get(0), ports.get(1), ports.get(2), ports.get(2))));
     }
 
     private static List<Integer> freePorts(int count) throws IOException {

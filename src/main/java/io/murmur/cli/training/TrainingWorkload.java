@@ -17,7 +17,7 @@ final class TrainingWorkload {
     private static final int ROUNDS = 1_500;
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long READY_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private TrainingWorkload() {}
 
@@ -26,23 +26,23 @@ final class TrainingWorkload {
         try (Socket redis = connect(redisPort)) {
             for (int round = 0; round < ROUNDS; round++) {
                 String key = PREFIXES.get(round % PREFIXES.size()) + round % 100;
-                ask(redis, "SET " + key + " some-value");
-                ask(redis, "GET " + key);
-                ask(redis, "EXISTS " + key + " " + key + "-other");
-                ask(redis, "DEL " + key);
+                send(redis, "SET " + key + " some-value");
+                send(redis, "GET " + key);
+                send(redis, "EXISTS " + key + " " + key + "-other");
+                send(redis, "DEL " + key);
             }
-            ask(redis, "HELLO 3");
-            ask(redis, "CLUSTER SHARDS");
-            ask(redis, "CLUSTER NODES");
-            ask(redis, "MSET a 1 b 2");
-            ask(redis, "MGET a b c");
-            ask(redis, "KV.GET a");
-            ask(redis, "SCAN 0");
-            ask(redis, "INFO");
+            send(redis, "HELLO 3");
+            send(redis, "CLUSTER SHARDS");
+            send(redis, "CLUSTER NODES");
+            send(redis, "MSET a 1 b 2");
+            send(redis, "MGET a b c");
+            send(redis, "KV.GET a");
+            send(redis, "SCAN 0");
+            send(redis, "INFO");
         }
         for (String page : new String[] {"/health/ready", "/status", "/metrics"}) {
             try (Socket http = connect(httpPort)) {
-                ask(http, "GET " + page + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n");
+                send(http, "GET " + page + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n");
             }
         }
     }
@@ -53,13 +53,13 @@ final class TrainingWorkload {
             if (System.nanoTime() > limit) {
                 throw new IOException("the node does not serve");
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
     private static boolean serves(int port) {
         try (Socket redis = connect(port)) {
-            return ask(redis, "SET key value").startsWith("+OK");
+            return send(redis, "SET key value").startsWith("+OK");
         } catch (IOException notYet) {
             return false;
         }
@@ -73,7 +73,7 @@ final class TrainingWorkload {
     }
 
     /// Sends a request and returns the first part of the response. The training run does not need the rest.
-    private static String ask(Socket socket, String line) throws IOException {
+    private static String send(Socket socket, String line) throws IOException {
         OutputStream out = socket.getOutputStream();
         out.write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
         out.flush();

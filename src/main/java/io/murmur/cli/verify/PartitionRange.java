@@ -33,7 +33,7 @@ record PartitionRange(int from, int to) {
     }
 
     /// Splits the range into parts of at most `size` partitions, in order.
-    List<PartitionRange> cut(int size) {
+    List<PartitionRange> split(int size) {
         List<PartitionRange> pieces = new ArrayList<>();
         for (long first = from; first <= to; first += size) {
             pieces.add(new PartitionRange((int) first, (int) Math.min(to, first + size - 1)));
@@ -43,7 +43,7 @@ record PartitionRange(int from, int to) {
 
     /// Splits the range into two parts of about the same size, in order.
     List<PartitionRange> halves() {
-        return cut((to - from) / 2 + 1);
+        return split((to - from) / 2 + 1);
     }
 
     @Override

@@ -20,9 +20,9 @@ final class VerificationText {
     private VerificationText() {}
 
     static String text(Verification verification, Address asked) {
-        VerificationText reading = new VerificationText();
-        reading.write(verification, asked);
-        return reading.text.toString();
+        VerificationText formatter = new VerificationText();
+        formatter.write(verification, asked);
+        return formatter.text.toString();
     }
 
     private void line(String line) {
@@ -41,13 +41,13 @@ final class VerificationText {
         found.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
         line(String.join(", ", counts) + "; " + found.node() + " last agreed with each peer about each partition "
                 + Texts.seconds(found.agreementAgeSeconds()) + " ago");
-        List<LedVerificationText> sections = LedVerificationText.of(found);
+        List<ConsensusVerificationText> sections = ConsensusVerificationText.of(found);
         sections.forEach(section -> text.append(section.summary(found.read())));
-        cuts(found);
+        writeOutages(found);
         found.silent().forEach(node -> line(node + " did not answer"));
         found.declined().forEach((node, why) -> line(node + " would not answer: " + why));
         List<Verification.Partition> shown = found.partitions().stream()
-                .filter(VerificationText::isWorthALook)
+                .filter(VerificationText::needsDetails)
                 .toList();
         shown.stream().limit(PARTITIONS_MAX).forEach(this::write);
         int left = shown.size() - PARTITIONS_MAX;
@@ -61,29 +61,29 @@ final class VerificationText {
     }
 
     /// Prints the most recent outage between the queried node and each other node.
-    private void cuts(Verification found) {
-        Set<String> said = new HashSet<>();
-        for (OutageDocument.Seen cut : found.cuts()) {
-            if (!cut.sinceStart() && said.add(cut.peer())) {
-                line(found.node() + " could not reach " + cut.peer() + " from " + cut.from() + " "
-                        + howItEnded(cut) + (said.size() == 1 ? "; see murmur outages" : ""));
+    private void writeOutages(Verification found) {
+        Set<String> printedPeers = new HashSet<>();
+        for (OutageDocument.PeerOutage outage : found.cuts()) {
+            if (!outage.sinceStart() && printedPeers.add(outage.peer())) {
+                line(found.node() + " could not reach " + outage.peer() + " from " + outage.from() + " "
+                        + howItEnded(outage) + (printedPeers.size() == 1 ? "; see murmur outages" : ""));
             }
         }
     }
 
-    private static String howItEnded(OutageDocument.Seen cut) {
-        Double agreed = cut.agreedSeconds();
-        if (cut.until() == null) {
+    private static String howItEnded(OutageDocument.PeerOutage outage) {
+        Double agreed = outage.agreedSeconds();
+        if (outage.until() == null) {
             return "until now";
         }
         String agreement =
                 agreed == null ? "has not agreed with it since" : "agreed with it " + Texts.seconds(agreed) + " later";
-        return "to " + cut.until() + " and " + agreement + ", " + counted((int) cut.conflicts(), "conflict");
+        return "to " + outage.until() + " and " + agreement + ", " + counted((int) outage.conflicts(), "conflict");
     }
 
     /// Returns whether to print the details of a partition. Incomplete partitions are left out, because the
     /// replicas that did not reply are already listed.
-    private static boolean isWorthALook(Verification.Partition partition) {
+    private static boolean needsDetails(Verification.Partition partition) {
         return !List.of(Verification.AGREED, Verification.INCOMPLETE).contains(partition.verdict());
     }
 
@@ -97,7 +97,7 @@ final class VerificationText {
                 + ": " + partition.verdict());
         TextTable replicas = new TextTable();
         replicas.row(List.of("  replica", "events", "clock", "root"));
-        for (Verification.Owner replica : partition.owners()) {
+        for (Verification.ReplicaState replica : partition.owners()) {
             replicas.row(
                     List.of("  " + replica.name(), String.valueOf(replica.events()), replica.clock(), replica.root()));
         }
@@ -117,7 +117,7 @@ final class VerificationText {
     }
 
     private static String conclusion(Verification found) {
-        for (LedVerificationText section : LedVerificationText.of(found)) {
+        for (ConsensusVerificationText section : ConsensusVerificationText.of(found)) {
             String advice = section.conclusion(found.verdict());
             if (advice != null && found.byVerdict().getOrDefault(found.verdict(), 0) == 0) {
                 return advice;

@@ -1,6 +1,6 @@
 package io.murmur.cli.verify;
 
-import io.murmur.server.http.status.LedVerification;
+import io.murmur.server.http.status.ConsensusVerification;
 import io.murmur.server.http.status.Verification;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,8 +54,8 @@ final class Verifications {
                 declined,
                 partitions,
                 last.cuts(),
-                joinedLed(parts, Verification::led),
-                joinedLed(parts, Verification::paxos));
+                joinedConsensus(parts, Verification::led),
+                joinedConsensus(parts, Verification::paxos));
     }
 
     /// Returns the result of a request that continued an earlier request. `last` already includes everything from
@@ -82,30 +82,30 @@ final class Verifications {
                 last.paxos());
     }
 
-    private static @Nullable LedVerification joinedLed(
-            List<Verification> parts, Function<Verification, @Nullable LedVerification> section) {
+    private static @Nullable ConsensusVerification joinedConsensus(
+            List<Verification> parts, Function<Verification, @Nullable ConsensusVerification> section) {
         Map<String, Integer> byVerdict = new TreeMap<>();
-        List<LedVerification.Partition> partitions = new ArrayList<>();
+        List<ConsensusVerification.Partition> partitions = new ArrayList<>();
         long rows = 0;
         for (Verification part : parts) {
-            LedVerification led = section.apply(part);
+            ConsensusVerification led = section.apply(part);
             if (led != null) {
                 led.byVerdict().forEach((verdict, count) -> byVerdict.merge(verdict, count, Integer::sum));
                 partitions.addAll(led.partitions());
                 rows += led.rows();
             }
         }
-        return byVerdict.isEmpty() ? null : new LedVerification(rows, byVerdict, partitions);
+        return byVerdict.isEmpty() ? null : new ConsensusVerification(rows, byVerdict, partitions);
     }
 
     /// Returns the worst verdict of all parts. An unfinished verification is at best incomplete.
     private static String worst(List<Verification> parts, boolean finished) {
         List<String> verdicts = new ArrayList<>(List.of(finished ? Verification.AGREED : Verification.INCOMPLETE));
         parts.forEach(part -> verdicts.add(part.verdict()));
-        return Collections.max(verdicts, Comparator.comparingInt(Verifications::badness));
+        return Collections.max(verdicts, Comparator.comparingInt(Verifications::severity));
     }
 
-    private static int badness(String verdict) {
+    private static int severity(String verdict) {
         int place = VERDICTS.indexOf(verdict);
         return place < 0 ? VERDICTS.size() : place;
     }

@@ -5,7 +5,7 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.Json;
 import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.tool.NodeClient;
-import io.murmur.server.http.status.LedVerification;
+import io.murmur.server.http.status.ConsensusVerification;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.Verification;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
 public final class VerifyCommand implements Callable<Integer> {
 
     /// The number of partitions per request if rows are read. It limits the duration of a request.
-    private static final int READ_AT_ONCE = 8;
+    private static final int PARTITIONS_PER_REQUEST = 8;
 
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -76,7 +76,7 @@ public final class VerifyCommand implements Callable<Integer> {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         try (NodeClient server = servers.open()) {
             NodeStatus status = server.status();
-            Verification whole = Verifications.joined(ask(server, partitionsOf(status)));
+            Verification whole = Verifications.joined(verifyRange(server, partitionsOf(status)));
             out.print(json ? Json.of(whole) : VerificationText.text(whole, server.address()));
             out.flush();
             return whole.verdict().equals(Verification.AGREED) ? ExitCode.OK : ExitCode.FAILURE;
@@ -110,7 +110,7 @@ public final class VerifyCommand implements Callable<Integer> {
         while (rowsOfUnfinished(answer) > rows) {
             rows = rowsOfUnfinished(answer);
             String kind = answer.paxos() == null ? " rows with a leader" : " rows";
-            tellProgress("compared " + rows + kind + " in partitions " + part);
+            printProgress("compared " + rows + kind + " in partitions " + part);
             answer = Verifications.continued(answer, server.get(query, StatusJson::readVerification));
         }
         return answer;
@@ -121,25 +121,25 @@ public final class VerifyCommand implements Callable<Integer> {
     private static long rowsOfUnfinished(Verification answer) {
         long rows = 0;
         boolean isFinished = true;
-        for (LedVerificationText section : LedVerificationText.of(answer)) {
+        for (ConsensusVerificationText section : ConsensusVerificationText.of(answer)) {
             rows += section.led().rows();
-            isFinished &= section.led().partitions().stream().allMatch(LedVerification.Partition::finished);
+            isFinished &= section.led().partitions().stream().allMatch(ConsensusVerification.Partition::finished);
         }
         return isFinished ? 0 : rows;
     }
 
-    private void tellProgress(String line) {
+    private void printProgress(String line) {
         PrintWriter progress = Objects.requireNonNull(spec).commandLine().getErr();
         progress.println(line);
         progress.flush();
     }
 
-    private List<Verification> ask(NodeClient server, PartitionRange wanted)
+    private List<Verification> verifyRange(NodeClient server, PartitionRange wanted)
             throws CommandFailed, InterruptedException {
         List<Verification> answers = new ArrayList<>();
-        int atOnce = quick ? Integer.MAX_VALUE : READ_AT_ONCE;
-        long toldNanos = System.nanoTime();
-        ArrayDeque<PartitionRange> left = new ArrayDeque<>(wanted.cut(atOnce));
+        int partitionsPerRequest = quick ? Integer.MAX_VALUE : PARTITIONS_PER_REQUEST;
+        long lastProgressNanos = System.nanoTime();
+        ArrayDeque<PartitionRange> left = new ArrayDeque<>(wanted.split(partitionsPerRequest));
         while (!left.isEmpty()) {
             PartitionRange part = left.remove();
             Verification answer = verify(server, part);
@@ -149,9 +149,9 @@ public final class VerifyCommand implements Callable<Integer> {
                 continue;
             }
             answers.add(answer);
-            if (System.nanoTime() - toldNanos > PROGRESS_NANOS) {
-                toldNanos = System.nanoTime();
-                tellProgress("verified partitions " + wanted.from() + " to " + part.to() + " of " + wanted.to());
+            if (System.nanoTime() - lastProgressNanos > PROGRESS_NANOS) {
+                lastProgressNanos = System.nanoTime();
+                printProgress("verified partitions " + wanted.from() + " to " + part.to() + " of " + wanted.to());
             }
         }
         return answers;

@@ -15,7 +15,7 @@ public sealed interface BootstrapCommand {
     record Tick() implements BootstrapCommand {}
 
     /// A request from another node has arrived. The reply carries `correlation`, which routes it to the sender.
-    record Asked(long correlation, BootstrapMessage.Question question) implements BootstrapCommand {}
+    record Asked(long correlation, BootstrapMessage.Request question) implements BootstrapCommand {}
 
     /// A reply from another node has arrived.
     record Answered(BootstrapMessage.Answer answer) implements BootstrapCommand {}

@@ -34,25 +34,25 @@ final class BootstrapConflicts {
     }
 
     static List<String> of(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
-        BootstrapConflicts objections = new BootstrapConflicts(self, terms, state, safeguards);
-        objections.judgeAll();
-        return objections.reasons;
+        BootstrapConflicts conflicts = new BootstrapConflicts(self, terms, state, safeguards);
+        conflicts.checkAll();
+        return conflicts.reasons;
     }
 
-    private void judgeAll() {
-        judgeOwnVote();
-        judgeIds();
-        state.answers().rivals().forEach(this::judgeRival);
-        state.answers().heard().forEach(this::judge);
+    private void checkAll() {
+        checkOwnVote();
+        checkUniqueIds();
+        state.answers().rivals().forEach(this::checkRival);
+        state.answers().heard().forEach(this::checkPeer);
         Proposal own = ownProposal();
         if (own != null && remembersVotes) {
-            judgeFormer("this node", own);
+            checkProposerExists("this node", own);
         }
     }
 
     /// Checks the configuration against this node's own vote. The node may still join the cluster that it voted for,
     /// and the settings of that cluster were fixed at the time of the vote.
-    private void judgeOwnVote() {
+    private void checkOwnVote() {
         switch (state.phase()) {
             case BootstrapPhase.Proposed(_, var agreed) ->
                 add(terms.differenceTo(agreed, "in what this node proposed"));
@@ -62,7 +62,7 @@ final class BootstrapConflicts {
         }
     }
 
-    private void judgeIds() {
+    private void checkUniqueIds() {
         TreeMap<NodeId, String> seen = new TreeMap<>();
         seen.put(self.node(), self.name());
         for (PeerAnswers.Heard heard : state.answers().heard().values()) {
@@ -75,12 +75,12 @@ final class BootstrapConflicts {
         }
     }
 
-    private void judgeRival(String name, PeerAnswers.Rival rival) {
+    private void checkRival(String name, PeerAnswers.Rival rival) {
         reasons.add("two nodes have the name " + name + ", one of them with the id " + rival.node()
                 + "; murmur.node.name must be different on every node");
     }
 
-    private void judge(String name, PeerAnswers.Heard heard) {
+    private void checkPeer(String name, PeerAnswers.Heard heard) {
         Introduction peer = heard.peer();
         if (!peer.name().equals(name)) {
             reasons.add("the address of node " + name + " in murmur.cluster.nodes leads to node " + peer.name()
@@ -92,11 +92,11 @@ final class BootstrapConflicts {
         switch (heard.phase()) {
             case BootstrapPhase.Blank _ -> add(difference);
             case BootstrapPhase.Proposed(var proposal, var agreed) ->
-                judgeVote(name, proposal, counts, difference != null ? difference : differenceIn(name, agreed));
+                checkVote(name, proposal, counts, difference != null ? difference : differenceIn(name, agreed));
             case BootstrapPhase.Voted(var proposal, var agreed) ->
-                judgeVote(name, proposal, counts, difference != null ? difference : differenceIn(name, agreed));
-            case BootstrapPhase.Barred(var cluster, var missing) -> judgeBarred(name, cluster, missing);
-            case BootstrapPhase.Member(var formed) -> judgeCluster(name, formed);
+                checkVote(name, proposal, counts, difference != null ? difference : differenceIn(name, agreed));
+            case BootstrapPhase.Barred(var cluster, var missing) -> checkBarred(name, cluster, missing);
+            case BootstrapPhase.Member(var formed) -> checkCluster(name, formed);
         }
     }
 
@@ -110,18 +110,18 @@ final class BootstrapConflicts {
         }
     }
 
-    private void judgeVote(String name, Proposal proposal, boolean counts, @Nullable String difference) {
+    private void checkVote(String name, Proposal proposal, boolean counts, @Nullable String difference) {
         if (counts) {
             add(difference);
         }
         if (counts && difference == null && remembersVotes) {
-            judgeFormer("node " + name, proposal);
-            judgeProposal(name, proposal);
+            checkProposerExists("node " + name, proposal);
+            checkProposal(name, proposal);
         }
     }
 
     /// Checks that the data directory that proposed the cluster still exists.
-    private void judgeFormer(String voter, Proposal proposal) {
+    private void checkProposerExists(String voter, Proposal proposal) {
         NodeId proposerNow = proposal.proposer().equals(self.name()) ? self.node() : heardIdOf(proposal.proposer());
         if (proposerNow != null && !proposerNow.equals(proposal.proposerId())) {
             reasons.add(voter + " has voted for " + proposal + ", but the data directory of " + proposal.proposer()
@@ -137,16 +137,16 @@ final class BootstrapConflicts {
                 : heard.peer().node();
     }
 
-    private void judgeProposal(String name, Proposal proposal) {
+    private void checkProposal(String name, Proposal proposal) {
         Proposal own = ownProposal();
         if (own == null && proposal.proposerId().equals(self.node())) {
-            reasons.add(oldCopy(name, proposal, "nothing"));
+            reasons.add(oldCopyMessage(name, proposal, "nothing"));
         } else if (own != null && own.proposerId().equals(proposal.proposerId()) && !own.equals(proposal)) {
-            reasons.add(oldCopy(name, proposal, "only cluster " + own.cluster()));
+            reasons.add(oldCopyMessage(name, proposal, "only cluster " + own.cluster()));
         }
     }
 
-    private static String oldCopy(String name, Proposal proposal, String known) {
+    private static String oldCopyMessage(String name, Proposal proposal, String known) {
         return "node " + name + " has voted for " + proposal + ", of which this data directory knows " + known
                 + ": a data directory was rolled back; restore the newer one";
     }
@@ -159,7 +159,7 @@ final class BootstrapConflicts {
         };
     }
 
-    private void judgeBarred(String name, ClusterId cluster, NodeId missing) {
+    private void checkBarred(String name, ClusterId cluster, NodeId missing) {
         if (remembersVotes) {
             reasons.add("node " + name + " has a blank data directory but has seen cluster"
                     + " " + cluster + ", in which " + name
@@ -168,9 +168,9 @@ final class BootstrapConflicts {
         }
     }
 
-    private void judgeCluster(String name, FormedCluster formed) {
+    private void checkCluster(String name, FormedCluster formed) {
         NodeId known = formed.idOf(self.name());
-        if (known == null && formed.lost().stream().anyMatch(lost -> lost.heir().equals(self.name()))) {
+        if (known == null && formed.lost().stream().anyMatch(lost -> lost.replacement().equals(self.name()))) {
             reasons.add("cluster " + formed.cluster() + " has yet to admit node " + self.name()
                     + " in place of a lost one; the node asks to join automatically");
         } else if (known == null && !terms.nodes().contains(name)) {

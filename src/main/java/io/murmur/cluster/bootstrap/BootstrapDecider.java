@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// publishes [BootstrapStatus.SecondCluster].
 ///
 /// Node ids are not known during the bootstrap. The receiver of a `Send` is therefore the *position* of a name in the
-/// configuration ([ClusterTerms#placeOf]). The message is always a [BootstrapMessage.Question], which also contains
+/// configuration ([ClusterTerms#placeOf]). The message is always a [BootstrapMessage.Request], which also contains
 /// the name.
 public final class BootstrapDecider
         implements Decider<BootstrapState, BootstrapCommand, BootstrapEvent, BootstrapMessage.Answer> {
@@ -56,17 +56,17 @@ public final class BootstrapDecider
 
     /// Creates a decider.
     ///
-    /// @param asker the identity and the reply address of this process
+    /// @param sender the identity and the reply address of this process
     /// @param terms this node's configuration
     /// @param random generates cluster ids and round numbers; must be unpredictable in production
     public BootstrapDecider(
-            QuestionSender asker,
+            RequestSender sender,
             ClusterTerms terms,
             BootstrapLimits limits,
             RandomGenerator random,
             Safeguards safeguards) {
-        this.self = asker.self();
-        this.replyTo = asker.replyTo();
+        this.self = sender.self();
+        this.replyTo = sender.replyTo();
         this.terms = terms;
         this.limits = limits;
         this.random = random;
@@ -97,13 +97,13 @@ public final class BootstrapDecider
             case BootstrapCommand.Asked(var correlation, var question) -> answer(draft, correlation, question);
             case BootstrapCommand.Answered(var answer) -> {
                 if (answer.asked().equals(CALLER)) {
-                    hearCaller(draft, answer);
+                    onCallerReply(draft, answer);
                 } else {
-                    hear(draft, answer);
+                    onReply(draft, answer);
                 }
             }
             case BootstrapCommand.Admitted(var formed) -> {
-                if (outlookOn(state).mayEnter(formed)) {
+                if (viewOf(state).mayEnter(formed)) {
                     draft.record(new BootstrapEvent.ClusterJoined(formed));
                 }
             }
@@ -137,7 +137,7 @@ public final class BootstrapDecider
 
     /// Returns the status of `state` that is shown to operators.
     public BootstrapStatus statusOf(BootstrapState state) {
-        return outlookOn(state).status();
+        return viewOf(state).status();
     }
 
     private void publishChange(BootstrapDraft draft, BootstrapState before, boolean always) {
@@ -149,73 +149,73 @@ public final class BootstrapDecider
         }
     }
 
-    private BootstrapView outlookOn(BootstrapState state) {
+    private BootstrapView viewOf(BootstrapState state) {
         return new BootstrapView(self, terms, state, safeguards);
     }
 
     /// Returns whether the node is still forming or joining a cluster, and therefore needs ticks.
     public boolean isForming(BootstrapState state) {
-        return outlookOn(state).isForming();
+        return viewOf(state).isForming();
     }
 
-    private void beginRound(BootstrapDraft draft, Now now, boolean news) {
+    private void beginRound(BootstrapDraft draft, Now now, boolean hasNews) {
         if (!isForming(draft.state())) {
             return;
         }
         long millis = Math.max(limits.roundMillisMin(), draft.state().answers().nextMillis());
         draft.record(new BootstrapEvent.RoundBegun(
                 random.nextLong() | 1, now.nanosAfterMillis(millis), Math.min(limits.roundMillisMax(), 2 * millis)));
-        askAll(draft, news);
+        askAll(draft, hasNews);
     }
 
-    private void askAll(BootstrapDraft draft, boolean news) {
+    private void askAll(BootstrapDraft draft, boolean hasNews) {
         for (String name : terms.nodes()) {
             if (!name.equals(self.name())) {
-                ask(draft, name, news);
+                ask(draft, name, hasNews);
             }
         }
     }
 
-    private void ask(BootstrapDraft draft, String name, boolean news) {
+    private void ask(BootstrapDraft draft, String name, boolean hasNews) {
         draft.sendAfterDurable(
                 terms.placeOf(name),
-                new BootstrapMessage.Question(
-                        name, self, draft.state().answers().round(), news, replyTo));
+                new BootstrapMessage.Request(
+                        name, self, draft.state().answers().round(), hasNews, replyTo));
     }
 
     /// Replies to another node's request. If the data directory belongs to another node name, no reply is sent,
     /// because the directory's earlier replies were given under that name.
-    private void answer(BootstrapDraft draft, long correlation, BootstrapMessage.Question question) {
+    private void answer(BootstrapDraft draft, long correlation, BootstrapMessage.Request question) {
         BootstrapState state = draft.state();
         if (!BootstrapView.isOwn(state.record(), self)) {
             return;
         }
         draft.answerNow(
                 correlation, new BootstrapMessage.Answer(question.to(), self, terms, state.phase(), question.round()));
-        if (outlookOn(state).isForming() && state.answers().round() != 0) {
+        if (viewOf(state).isForming() && state.answers().round() != 0) {
             noticeRival(draft, question.from());
-            if (question.news() && isOtherDeclared(question.from().name())) {
+            if (question.news() && isConfiguredPeer(question.from().name())) {
                 ask(draft, question.from().name(), false);
             }
         }
     }
 
-    private boolean isOtherDeclared(String name) {
+    private boolean isConfiguredPeer(String name) {
         return !name.equals(self.name()) && terms.nodes().contains(name);
     }
 
-    private void noticeRival(BootstrapDraft draft, Introduction asker) {
-        PeerAnswers.Heard heard = draft.state().answers().now(asker.name());
-        boolean mine = asker.name().equals(self.name()) && !asker.node().equals(self.node());
-        boolean anothers = heard != null && !heard.peer().node().equals(asker.node());
-        if (mine || anothers) {
-            draft.record(new BootstrapEvent.RivalHeard(asker.name(), asker.node()));
+    private void noticeRival(BootstrapDraft draft, Introduction sender) {
+        PeerAnswers.Heard heard = draft.state().answers().inCurrentRound(sender.name());
+        boolean claimsOwnName = sender.name().equals(self.name()) && !sender.node().equals(self.node());
+        boolean claimsPeerName = heard != null && !heard.peer().node().equals(sender.node());
+        if (claimsOwnName || claimsPeerName) {
+            draft.record(new BootstrapEvent.RivalHeard(sender.name(), sender.node()));
         }
     }
 
-    private void hear(BootstrapDraft draft, BootstrapMessage.Answer answer) {
+    private void onReply(BootstrapDraft draft, BootstrapMessage.Answer answer) {
         long round = draft.state().answers().round();
-        if (outlookOn(draft.state()).isForming() && answer.round() == round && isOtherDeclared(answer.asked())) {
+        if (viewOf(draft.state()).isForming() && answer.round() == round && isConfiguredPeer(answer.asked())) {
             var heard = new PeerAnswers.Heard(round, answer.from(), answer.terms(), answer.phase());
             draft.record(new BootstrapEvent.PeerHeard(answer.asked(), heard));
         }
@@ -226,7 +226,7 @@ public final class BootstrapDecider
         if (terms.members().size() == 1
                 && draft.state().phase() instanceof BootstrapPhase.Blank
                 && limits.founderWaitMillis() > 0
-                && safeguards.has(Safeguard.FOUNDER_HEEDS_MEMBERS)) {
+                && safeguards.has(Safeguard.FOUNDER_WAITS_FOR_MEMBERS)) {
             draft.record(new BootstrapEvent.CallersChanged(
                     draft.state().callers().awaitedUntil(now.nanosAfterMillis(limits.founderWaitMillis()))));
         }
@@ -239,25 +239,25 @@ public final class BootstrapDecider
                 : isForming(state) && !state.answers().hasHeardOf(cluster);
         if (needsAnswer
                 && !state.callers().unrelated().contains(cluster)
-                && safeguards.has(Safeguard.FOUNDER_HEEDS_MEMBERS)) {
+                && safeguards.has(Safeguard.FOUNDER_WAITS_FOR_MEMBERS)) {
             awaitCallers(draft, now);
             draft.publishAfterDurable(new CallBack(
                     address,
-                    new BootstrapMessage.Question(CALLER, self, state.answers().round(), false, replyTo)));
+                    new BootstrapMessage.Request(CALLER, self, state.answers().round(), false, replyTo)));
         }
     }
 
-    private void hearCaller(BootstrapDraft draft, BootstrapMessage.Answer answer) {
+    private void onCallerReply(BootstrapDraft draft, BootstrapMessage.Answer answer) {
         BootstrapState state = draft.state();
         if (!(answer.phase() instanceof BootstrapPhase.Member(var other))) {
             return;
         }
         String caller = answer.from().name();
-        boolean hasClaim = !terms.nodes().contains(caller) && Founders.namesake(other, self.name()) != null;
+        boolean hasClaim = !terms.nodes().contains(caller) && Founders.memberOrLostNamed(other, self.name()) != null;
         if (state.phase() instanceof BootstrapPhase.Member(var own)) {
             hasClaim &= !own.cluster().equals(other.cluster())
                     && Founders.areAllMembers(own)
-                    && Founders.isRepetition(own, other, self.name(), replyTo);
+                    && Founders.isDuplicateOf(own, other, self.name(), replyTo);
             if (hasClaim) {
                 draft.publishAfterDurable(new BootstrapStatus.SecondCluster("this node has formed the new cluster "
                         + own.cluster() + " on an empty data directory, but node " + caller + " knows "
@@ -275,7 +275,7 @@ public final class BootstrapDecider
     /// Takes all steps that are currently possible. A cluster of one node takes two steps at once. After each step,
     /// this node notifies the nodes that wait for it.
     private void advance(BootstrapDraft draft) {
-        BootstrapEvent.Kept moved = next(draft.state());
+        BootstrapEvent.Persistent moved = next(draft.state());
         while (moved != null) {
             draft.record(moved);
             switch (moved) {
@@ -287,56 +287,56 @@ public final class BootstrapDecider
         }
     }
 
-    private BootstrapEvent.@Nullable Kept next(BootstrapState state) {
-        BootstrapView outlook = outlookOn(state);
-        if (!outlook.isForming() || state.answers().round() == 0) {
+    private BootstrapEvent.@Nullable Persistent next(BootstrapState state) {
+        BootstrapView view = viewOf(state);
+        if (!view.isForming() || state.answers().round() == 0) {
             return null;
         }
-        FormedCluster cluster = outlook.clusterToJoin();
+        FormedCluster cluster = view.clusterToJoin();
         if (cluster != null) {
             return new BootstrapEvent.ClusterJoined(cluster);
         }
         return switch (state.phase()) {
-            case BootstrapPhase.Blank _ -> firstOf(bar(outlook), outlook.isClear() ? proposeOrVote(state) : null);
+            case BootstrapPhase.Blank _ -> firstOf(bar(view), view.isClear() ? proposeOrVote(state) : null);
             case BootstrapPhase.Proposed(var proposal, _) ->
-                firstOf(bar(outlook), outlook.isClear() ? form(state, proposal) : null);
+                firstOf(bar(view), view.isClear() ? form(state, proposal) : null);
             case BootstrapPhase.Voted(var proposal, _) ->
-                safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED) || !outlook.isClear()
+                safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED) || !view.isClear()
                         ? null
                         : voteForAnother(state, proposal);
             case BootstrapPhase.Barred _, BootstrapPhase.Member _ -> null;
         };
     }
 
-    private static BootstrapEvent.@Nullable Kept firstOf(
-            BootstrapEvent.@Nullable Kept first, BootstrapEvent.@Nullable Kept second) {
+    private static BootstrapEvent.@Nullable Persistent firstOf(
+            BootstrapEvent.@Nullable Persistent first, BootstrapEvent.@Nullable Persistent second) {
         return first != null ? first : second;
     }
 
-    private BootstrapEvent.@Nullable Kept bar(BootstrapView outlook) {
-        FormedCluster cluster = outlook.clusterThatMissesUs();
-        var missing = cluster == null ? null : Founders.namesake(cluster, self.name());
+    private BootstrapEvent.@Nullable Persistent bar(BootstrapView view) {
+        FormedCluster cluster = view.clusterExpectingOtherDirectory();
+        var missing = cluster == null ? null : Founders.memberOrLostNamed(cluster, self.name());
         return cluster == null || missing == null || !safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED)
                 ? null
                 : new BootstrapEvent.ClusterSeen(cluster.cluster(), missing.node());
     }
 
-    private BootstrapEvent.@Nullable Kept proposeOrVote(BootstrapState state) {
+    private BootstrapEvent.@Nullable Persistent proposeOrVote(BootstrapState state) {
         return terms.proposer().equals(self.name()) ? propose(state) : vote(state);
     }
 
-    private BootstrapEvent.@Nullable Kept propose(BootstrapState state) {
+    private BootstrapEvent.@Nullable Persistent propose(BootstrapState state) {
         boolean strict = safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED);
-        VoteCount ballot = new VoteCount(self, terms, safeguards);
-        return !state.callers().isAwaited() && ballot.hasAll(ballot.blank(state.answers(), strict))
+        VoteCount voteCount = new VoteCount(self, terms, safeguards);
+        return !state.callers().isAwaited() && voteCount.hasAll(voteCount.blank(state.answers(), strict))
                 ? new BootstrapEvent.ClusterProposed(
                         new Proposal(new ClusterId(random.nextLong(), random.nextLong() | 1), self.name(), self.node()),
                         terms)
                 : null;
     }
 
-    private BootstrapEvent.@Nullable Kept vote(BootstrapState state) {
-        PeerAnswers.Heard proposer = state.answers().now(terms.proposer());
+    private BootstrapEvent.@Nullable Persistent vote(BootstrapState state) {
+        PeerAnswers.Heard proposer = state.answers().inCurrentRound(terms.proposer());
         return proposer != null
                         && proposer.phase() instanceof BootstrapPhase.Proposed(var proposal, var agreed)
                         && agreed.equals(terms)
@@ -345,15 +345,15 @@ public final class BootstrapDecider
                 : null;
     }
 
-    private BootstrapEvent.@Nullable Kept voteForAnother(BootstrapState state, Proposal given) {
-        BootstrapEvent.Kept vote = vote(state);
+    private BootstrapEvent.@Nullable Persistent voteForAnother(BootstrapState state, Proposal given) {
+        BootstrapEvent.Persistent vote = vote(state);
         return vote instanceof BootstrapEvent.VoteCast(var proposal, _) && !proposal.equals(given) ? vote : null;
     }
 
-    private BootstrapEvent.@Nullable Kept form(BootstrapState state, Proposal proposal) {
-        VoteCount ballot = new VoteCount(self, terms, safeguards);
-        List<FormedCluster.Member> members = ballot.voters(state.answers(), proposal);
-        return ballot.hasAll(members)
+    private BootstrapEvent.@Nullable Persistent form(BootstrapState state, Proposal proposal) {
+        VoteCount voteCount = new VoteCount(self, terms, safeguards);
+        List<FormedCluster.Member> members = voteCount.voters(state.answers(), proposal);
+        return voteCount.hasAll(members)
                 ? new BootstrapEvent.ClusterFormed(FormedCluster.first(proposal.cluster(), terms, members))
                 : null;
     }

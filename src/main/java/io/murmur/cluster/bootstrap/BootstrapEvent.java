@@ -12,35 +12,35 @@ public sealed interface BootstrapEvent extends Message {
 
     /// An event that changes the bootstrap record. The record must be durable before any message that depends on it
     /// is sent.
-    sealed interface Kept extends BootstrapEvent {}
+    sealed interface Persistent extends BootstrapEvent {}
 
     /// An event that changes only this process's knowledge of other nodes. That knowledge is lost in a restart.
-    sealed interface Noticed extends BootstrapEvent {}
+    sealed interface Transient extends BootstrapEvent {}
 
     /// This node has proposed a cluster, because it has the lowest name and all other nodes are blank.
-    record ClusterProposed(Proposal proposal, ClusterTerms terms) implements Kept {}
+    record ClusterProposed(Proposal proposal, ClusterTerms terms) implements Persistent {}
 
     /// This data directory has cast its only vote.
-    record VoteCast(Proposal proposal, ClusterTerms terms) implements Kept {}
+    record VoteCast(Proposal proposal, ClusterTerms terms) implements Persistent {}
 
     /// A cluster exists in which this node's name belongs to another data directory, with the id `missing`.
-    record ClusterSeen(ClusterId cluster, NodeId missing) implements Kept {}
+    record ClusterSeen(ClusterId cluster, NodeId missing) implements Persistent {}
 
     /// All nodes have voted, so the cluster exists.
-    record ClusterFormed(FormedCluster formed) implements Kept {}
+    record ClusterFormed(FormedCluster formed) implements Persistent {}
 
     /// This node has learned of a cluster that contains its data directory.
-    record ClusterJoined(FormedCluster formed) implements Kept {}
+    record ClusterJoined(FormedCluster formed) implements Persistent {}
 
     /// A new round of requests has begun.
-    record RoundBegun(long round, long endsNanos, long nextMillis) implements Noticed {}
+    record RoundBegun(long round, long endsNanos, long nextMillis) implements Transient {}
 
     /// The node that is configured as `name` has replied in the current round.
-    record PeerHeard(String name, PeerAnswers.Heard heard) implements Noticed {}
+    record PeerHeard(String name, PeerAnswers.Heard heard) implements Transient {}
 
     /// The data directory `node` claims a name under which another data directory replies.
-    record RivalHeard(String name, NodeId node) implements Noticed {}
+    record RivalHeard(String name, NodeId node) implements Transient {}
 
     /// The state of the [Callers] has changed.
-    record CallersChanged(Callers callers) implements Noticed {}
+    record CallersChanged(Callers callers) implements Transient {}
 }

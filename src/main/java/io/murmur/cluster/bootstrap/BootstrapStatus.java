@@ -45,8 +45,8 @@ public sealed interface BootstrapStatus extends Message {
     /// This node has formed a cluster although another cluster already had a node of this name. The node must stop,
     /// and stay stopped.
     ///
-    /// @param sentence a message that names both clusters
-    record SecondCluster(String sentence) implements BootstrapStatus {}
+    /// @param message a message that names both clusters
+    record SecondCluster(String message) implements BootstrapStatus {}
 
     /// Returns the message that explains why a former member does not serve: it was declared lost, or it has left.
     static String outside(NodeId node, FormedCluster formed) {

@@ -20,14 +20,14 @@ final class BootstrapView {
     private final ClusterTerms terms;
     private final BootstrapState state;
     private final @Nullable String conflict;
-    private final List<String> objections;
+    private final List<String> peerConflicts;
 
     BootstrapView(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
         this.self = self;
         this.terms = terms;
         this.state = state;
         this.conflict = conflict();
-        this.objections = BootstrapConflicts.of(self, terms, state, safeguards);
+        this.peerConflicts = BootstrapConflicts.of(self, terms, state, safeguards);
     }
 
     /// Returns whether this node has no cluster yet, and its own data directory and configuration are valid.
@@ -37,7 +37,7 @@ final class BootstrapView {
 
     /// Returns whether no conflict prevents the next step.
     boolean isClear() {
-        return conflict == null && objections.isEmpty();
+        return conflict == null && peerConflicts.isEmpty();
     }
 
     /// Returns whether the record belongs to this data directory and this node name. A file copied from another node
@@ -58,7 +58,7 @@ final class BootstrapView {
         return switch (record.phase()) {
             case BootstrapPhase.Member(var formed) -> conflictWith(formed);
             case BootstrapPhase.Proposed _, BootstrapPhase.Voted _ -> null;
-            case BootstrapPhase.Blank _, BootstrapPhase.Barred _ -> undeclared();
+            case BootstrapPhase.Blank _, BootstrapPhase.Barred _ -> configurationError();
         };
     }
 
@@ -81,7 +81,7 @@ final class BootstrapView {
                         + "; name them, or give this node the data directory that belongs to its configuration";
     }
 
-    private @Nullable String undeclared() {
+    private @Nullable String configurationError() {
         if (!terms.nodes().contains(self.name())) {
             return "murmur.node.name is " + self.name() + ", which is not among murmur.cluster.nodes: " + terms.nodes();
         } else if (terms.leftOut().contains(self.name())) {
@@ -124,7 +124,7 @@ final class BootstrapView {
     /// If the reply came from a caller (a node that the configuration does not name), that other data directory may
     /// be one that was declared lost. Callers are not polled at each start, so this node must remember the cluster.
     @Nullable
-    FormedCluster clusterThatMissesUs() {
+    FormedCluster clusterExpectingOtherDirectory() {
         for (PeerAnswers.Heard heard : state.answers().heard().values()) {
             if (heard.round() == state.answers().round()
                     && heard.phase() instanceof BootstrapPhase.Member(var formed)
@@ -146,23 +146,23 @@ final class BootstrapView {
             case BootstrapPhase.Barred(var cluster, var missing) ->
                 refused(isKnownAsLost(missing) ? null : BootstrapConflicts.missing(self, cluster, missing));
             case BootstrapPhase.Proposed(var proposal, _) ->
-                objections.isEmpty()
+                peerConflicts.isEmpty()
                         ? new BootstrapStatus.Voting(proposal.cluster(), self.name(), withoutVote(proposal))
                         : refused(null);
             case BootstrapPhase.Voted(var proposal, _) ->
-                objections.isEmpty()
+                peerConflicts.isEmpty()
                         ? new BootstrapStatus.Voting(
                                 proposal.cluster(), proposal.proposer(), List.of(proposal.proposer()))
                         : refused(null);
             case BootstrapPhase.Blank _ ->
-                objections.isEmpty() ? new BootstrapStatus.WaitingFor(silent()) : refused(null);
+                peerConflicts.isEmpty() ? new BootstrapStatus.WaitingFor(silent()) : refused(null);
         };
     }
 
     /// Returns whether an operator has already declared the data directory `node` lost. In that case the other
     /// conflict messages already say what to do next.
     private boolean isKnownAsLost(NodeId node) {
-        return !objections.isEmpty()
+        return !peerConflicts.isEmpty()
                 && state.answers().heard().values().stream()
                         .anyMatch(heard -> heard.phase() instanceof BootstrapPhase.Member(var formed)
                                 && formed.lostNodes().contains(node));
@@ -170,7 +170,7 @@ final class BootstrapView {
 
     /// Returns the status for the current conflicts. A reason that several nodes cause is listed once.
     private BootstrapStatus refused(@Nullable String first) {
-        SequencedSet<String> reasons = new LinkedHashSet<>(objections);
+        SequencedSet<String> reasons = new LinkedHashSet<>(peerConflicts);
         if (first != null) {
             reasons.addFirst(first);
         }

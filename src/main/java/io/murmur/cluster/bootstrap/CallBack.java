@@ -4,4 +4,4 @@ import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.machine.Message;
 
 /// A bootstrap request for a node that the configuration does not name. Only the node's address is known.
-public record CallBack(String address, BootstrapMessage.Question question) implements Message {}
+public record CallBack(String address, BootstrapMessage.Request question) implements Message {}

@@ -16,7 +16,7 @@ public final class Founders {
 
     /// Returns the member called `name`, or else the last lost node of that name. Returns null if the cluster has
     /// neither.
-    static FormedCluster.@Nullable Member namesake(FormedCluster formed, String name) {
+    static FormedCluster.@Nullable Member memberOrLostNamed(FormedCluster formed, String name) {
         FormedCluster.Member member = formed.member(name);
         return member != null
                 ? member
@@ -39,8 +39,8 @@ public final class Founders {
     /// Returns whether `own` was formed as a duplicate of `other`. That is the case if both have the same founders,
     /// and this node has the name and the address of one of them. The test is strict because a mere mistake in an
     /// address must not stop a serving cluster.
-    static boolean isRepetition(FormedCluster own, FormedCluster other, String name, String address) {
-        FormedCluster.Member founder = namesake(other, name);
+    static boolean isDuplicateOf(FormedCluster own, FormedCluster other, String name, String address) {
+        FormedCluster.Member founder = memberOrLostNamed(other, name);
         return founder != null
                 && founder.address().equalsIgnoreCase(address)
                 && own.terms().nodes().equals(other.terms().nodes());
@@ -51,7 +51,7 @@ public final class Founders {
     /// data directory.
     public static @Nullable String addressOfLost(FormedCluster formed) {
         List<String> founders = formed.terms().members();
-        FormedCluster.Member founder = founders.size() == 1 ? namesake(formed, founders.getFirst()) : null;
+        FormedCluster.Member founder = founders.size() == 1 ? memberOrLostNamed(formed, founders.getFirst()) : null;
         return founder == null
                         || founder.address().isEmpty()
                         || formed.members().stream()

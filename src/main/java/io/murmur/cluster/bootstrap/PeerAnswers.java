@@ -37,7 +37,7 @@ public record PeerAnswers(
 
     /// Returns the reply of `name` in the current round, or null if there is none.
     @Nullable
-    Heard now(String name) {
+    Heard inCurrentRound(String name) {
         Heard last = heard.get(name);
         return last != null && last.round() == round ? last : null;
     }

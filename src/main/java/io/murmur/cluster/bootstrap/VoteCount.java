@@ -44,7 +44,7 @@ final class VoteCount {
         List<FormedCluster.Member> counted = new ArrayList<>();
         counted.add(new FormedCluster.Member(self.name(), self.node()));
         for (String name : terms.members()) {
-            PeerAnswers.Heard heard = answers.now(name);
+            PeerAnswers.Heard heard = answers.inCurrentRound(name);
             if (heard != null && counts.test(heard.phase())) {
                 counted.add(new FormedCluster.Member(name, heard.peer().node()));
             }

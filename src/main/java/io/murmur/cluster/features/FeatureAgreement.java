@@ -11,7 +11,7 @@ public final class FeatureAgreement {
 
     /// The level assumed for a joining node that reports none. Release `b0c0f80f` has this level, and does not report
     /// it when it asks to join.
-    private static final int SILENT_APPLICANT = 3;
+    private static final int UNREPORTED_APPLICANT_LEVEL = 3;
 
     private static final int APPLICANTS_MAX = 1_000;
 
@@ -19,9 +19,9 @@ public final class FeatureAgreement {
     ///
     /// @param level the level of the member's data directory
     /// @param supported the highest level that the member's version supports
-    private record Told(long boot, int level, int supported) {}
+    private record MemberLevels(long boot, int level, int supported) {}
 
-    private final TreeMap<NodeId, Told> others = new TreeMap<>();
+    private final TreeMap<NodeId, MemberLevels> others = new TreeMap<>();
     private final TreeMap<NodeId, Integer> applicants = new TreeMap<>();
     private int directoryLevel;
     private int common;
@@ -37,32 +37,32 @@ public final class FeatureAgreement {
         this.directoryLevel = directoryLevel;
         this.common = common;
         this.databases = databases;
-        others.forEach(node -> this.others.put(node, new Told(0, 0, 0)));
+        others.forEach(node -> this.others.put(node, new MemberLevels(0, 0, 0)));
         raise();
     }
 
     /// Replaces the set of other members with `nodes`.
     public void follow(Collection<NodeId> nodes) {
         others.keySet().retainAll(nodes);
-        nodes.forEach(node -> others.putIfAbsent(node, new Told(0, 0, 0)));
+        nodes.forEach(node -> others.putIfAbsent(node, new MemberLevels(0, 0, 0)));
         raise();
     }
 
     /// Records a heartbeat of a member's process. Until a new process reports its level, it counts as the first
     /// release.
-    public void greeted(NodeId node, long boot) {
-        Told told = others.get(node);
+    public void onHeartbeat(NodeId node, long boot) {
+        MemberLevels told = others.get(node);
         if (told != null && told.boot() != boot) {
-            others.put(node, new Told(boot, 0, 0));
+            others.put(node, new MemberLevels(boot, 0, 0));
         }
     }
 
     /// Records the level that a member's process has reported.
-    public void told(NodeId node, long boot, LevelTold level) {
-        greeted(node, boot);
-        Told before = others.get(node);
+    public void told(NodeId node, long boot, LevelAnnouncement level) {
+        onHeartbeat(node, boot);
+        MemberLevels before = others.get(node);
         if (before != null) {
-            others.put(node, new Told(boot, level.own(), Math.max(level.own(), before.supported())));
+            others.put(node, new MemberLevels(boot, level.own(), Math.max(level.own(), before.supported())));
             common = Math.max(common, level.common());
             databases |= level.databases();
             raise();
@@ -71,13 +71,13 @@ public final class FeatureAgreement {
 
     /// Records that a member's process supports a higher level than that of its data directory.
     public void supports(NodeId node, long boot, LevelSupported supported) {
-        greeted(node, boot);
-        others.computeIfPresent(node, (_, told) -> new Told(boot, told.level(), supported.level()));
+        onHeartbeat(node, boot);
+        others.computeIfPresent(node, (_, told) -> new MemberLevels(boot, told.level(), supported.level()));
     }
 
     /// Returns the level that all members support. This node's data directory should be raised to it.
     public int supportedByAll() {
-        int lowest = others.values().stream().mapToInt(Told::supported).min().orElse(Feature.OWN_LEVEL);
+        int lowest = others.values().stream().mapToInt(MemberLevels::supported).min().orElse(Feature.OWN_LEVEL);
         return Math.min(Feature.OWN_LEVEL, Math.max(common, lowest));
     }
 
@@ -88,7 +88,7 @@ public final class FeatureAgreement {
     }
 
     /// Records the level of a node that is not a member and asks to join.
-    public void applied(NodeId node, LevelTold level) {
+    public void applied(NodeId node, LevelAnnouncement level) {
         if (applicants.size() >= APPLICANTS_MAX) {
             // Forgetting the applicants is safe, because they retry.
             applicants.clear();
@@ -98,13 +98,13 @@ public final class FeatureAgreement {
 
     /// Returns whether a node that asks to join supports all features that the cluster uses.
     public boolean admits(NodeId applicant) {
-        return applicants.getOrDefault(applicant, SILENT_APPLICANT) >= common;
+        return applicants.getOrDefault(applicant, UNREPORTED_APPLICANT_LEVEL) >= common;
     }
 
     /// Returns whether the current process of a member has reported a level below the common one. Such a process
     /// could misread messages and rows.
     public boolean isOutdated(NodeId member) {
-        Told told = others.get(member);
+        MemberLevels told = others.get(member);
         return told != null && told.supported() > 0 && told.supported() < common;
     }
 
@@ -123,15 +123,15 @@ public final class FeatureAgreement {
 
     private void raise() {
         int lowest = directoryLevel;
-        for (Told told : others.values()) {
+        for (MemberLevels told : others.values()) {
             lowest = Math.min(lowest, told.level());
         }
         common = Math.max(common, lowest);
     }
 
     /// Returns the levels that this node reports.
-    public LevelTold own() {
-        return new LevelTold(directoryLevel, common, databases);
+    public LevelAnnouncement own() {
+        return new LevelAnnouncement(directoryLevel, common, databases);
     }
 
     public int common() {

@@ -5,7 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Message;
 
 /// Announces the highest feature level that a node's version supports. It is sent while the data directory, and so
-/// [LevelTold], still has a lower level.
+/// [LevelAnnouncement], still has a lower level.
 public record LevelSupported(int level) implements Message {
 
     public void writeTo(BytesWriter out) {

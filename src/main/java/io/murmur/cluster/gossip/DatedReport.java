@@ -15,8 +15,8 @@ public record DatedReport(Report report, long madeNanos) {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    static DatedReport of(AgedReport told, Now now) {
-        return new DatedReport(told.report(), now.nanos() - told.ageMillis() * NANOS_PER_MILLI);
+    static DatedReport of(AgedReport received, Now now) {
+        return new DatedReport(received.report(), now.nanos() - received.ageMillis() * NANOS_PER_MILLI);
     }
 
     /// Returns the node that the report is about.
@@ -29,7 +29,7 @@ public record DatedReport(Report report, long madeNanos) {
         return Math.max(0, nowNanos - madeNanos) / NANOS_PER_MILLI;
     }
 
-    AgedReport toTell(Now now) {
+    AgedReport withAge(Now now) {
         return new AgedReport(report, ageMillis(now.nanos()));
     }
 

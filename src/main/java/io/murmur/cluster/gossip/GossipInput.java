@@ -11,7 +11,7 @@ public sealed interface GossipInput {
     record Ticked(NodeCondition condition) implements GossipInput {}
 
     /// A message from another node has arrived.
-    record Told(NodeId from, GossipMessage message) implements GossipInput {}
+    record Received(NodeId from, GossipMessage message) implements GossipInput {}
 
     /// The members of the cluster have changed.
     record MembersChanged(Members members) implements GossipInput {}

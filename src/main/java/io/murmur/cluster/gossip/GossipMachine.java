@@ -43,8 +43,8 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
     private final RandomGenerator random;
     private final OwnReports own;
     private final RoundTrips trips = new RoundTrips();
-    private final ReportSelection pages;
-    private final RecentReports news = new RecentReports();
+    private final ReportSelection selection;
+    private final RecentReports recent = new RecentReports();
     private Members members;
     private GossipTable table;
     private long correlation;
@@ -67,7 +67,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
         this.random = random;
         DatedReport past = known.of(self);
         this.own = new OwnReports(identity, past == null ? null : past.report(), settings);
-        this.pages = new ReportSelection(settings.reportBytesMax(), random);
+        this.selection = new ReportSelection(settings.reportBytesMax(), random);
         this.correlation = random.nextLong();
     }
 
@@ -81,7 +81,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
     public void on(GossipInput input, Now now, Outputs<Void> out) {
         switch (input) {
             case GossipInput.Ticked(var condition) -> tick(condition, now, out);
-            case GossipInput.Told(var from, var message) -> told(from, message, now, out);
+            case GossipInput.Received(var from, var message) -> told(from, message, now, out);
             case GossipInput.MembersChanged(var next) -> {
                 members = next;
                 trips.keep(next);
@@ -91,19 +91,19 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
     }
 
     private void tick(NodeCondition condition, Now now, Outputs<Void> out) {
-        news.tick();
+        recent.tick();
         Report report = own.tick(condition, trips, members.count());
         if (report != null) {
             change(table.with(new DatedReport(report, now.nanos())), self);
         }
-        for (NodeId peer : drawPeers()) {
+        for (NodeId peer : randomPeers()) {
             correlation++;
             trips.opened(correlation, peer, now);
             out.send(peer, summary(correlation, BucketHashes.NONE, List.of(), now));
         }
     }
 
-    private Set<NodeId> drawPeers() {
+    private Set<NodeId> randomPeers() {
         Set<NodeId> peers = new TreeSet<>();
         int others = members.count() - (members.contains(self) ? 1 : 0);
         while (peers.size() < Math.min(settings.fanout(), others)) {
@@ -119,10 +119,10 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
     ///
     /// @param heard the reports that the other node has just sent, and therefore does not need
     private Summary summary(long exchange, BucketHashes buckets, List<AgedReport> heard, Now now) {
-        return new Summary(exchange, table.hash(), buckets, news.toTell(table, heard, now));
+        return new Summary(exchange, table.hash(), buckets, recent.toSend(table, heard, now));
     }
 
-    private static List<ReportVersion> headings(List<DatedReport> reports) {
+    private static List<ReportVersion> versions(List<DatedReport> reports) {
         return reports.stream()
                 .map(known -> new ReportVersion(known.origin(), known.report().version()))
                 .toList();
@@ -146,7 +146,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
                 }
             }
         }
-        Report again = own.again();
+        Report again = own.reissueIfSuperseded();
         if (again != null) {
             change(table.with(new DatedReport(again, now.nanos())), self);
         }
@@ -180,21 +180,21 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
             differing.add(random.nextInt(count));
         }
         TreeSet<Integer> chosen = new TreeSet<>();
-        List<ReportVersion> headings = new ArrayList<>();
-        for (Integer bucket : pages.shuffled(differing)) {
+        List<ReportVersion> versions = new ArrayList<>();
+        for (Integer bucket : selection.shuffled(differing)) {
             List<DatedReport> reports = table.bucket(bucket, count);
-            int bytes = (headings.size() + reports.size()) * ReportVersion.BYTES_MAX;
+            int bytes = (versions.size() + reports.size()) * ReportVersion.BYTES_MAX;
             if (chosen.isEmpty() || bytes <= settings.messageBytesMax()) {
                 chosen.add(bucket);
-                headings.addAll(headings(reports));
+                versions.addAll(versions(reports));
             }
         }
-        return new Digest(summary.correlation(), count, List.copyOf(chosen), headings);
+        return new Digest(summary.correlation(), count, List.copyOf(chosen), versions);
     }
 
     private Delta answer(Digest digest, Now now) {
         TreeMap<NodeId, Version> theirs = new TreeMap<>();
-        digest.headings().forEach(heading -> theirs.put(heading.origin(), heading.version()));
+        digest.versions().forEach(entry -> theirs.put(entry.origin(), entry.version()));
         List<DatedReport> newer = new ArrayList<>();
         for (Integer bucket : digest.buckets()) {
             for (DatedReport known : table.bucket(bucket, digest.count())) {
@@ -211,7 +211,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
             }
         });
         int wantedMax = settings.wantedBytesMax() / Long.BYTES;
-        return new Delta(digest.correlation(), pages.of(newer, now), pages.draw(wanted, wantedMax));
+        return new Delta(digest.correlation(), selection.of(newer, now), selection.draw(wanted, wantedMax));
     }
 
     private boolean isMissing(NodeId origin, Version version) {
@@ -232,7 +232,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
                 reports.add(known);
             }
         }
-        return pages.of(reports, now);
+        return selection.of(reports, now);
     }
 
     private void learn(AgedReport told, Now now) {
@@ -249,7 +249,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
     private void change(GossipTable next, NodeId origin) {
         if (next != table) {
             table = next;
-            news.learnt(origin);
+            recent.learnt(origin);
         }
     }
 }

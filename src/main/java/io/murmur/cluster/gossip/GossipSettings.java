@@ -15,20 +15,20 @@ import io.murmur.machine.Safeguards;
 public record GossipSettings(
         int fanout, int messageBytesMax, int reportsPerRound, int repeatPauses, Safeguards safeguards) {
 
-    private static final int BYTES_LEAST = 2_048;
-    private static final int AROUND_BYTES = 32;
+    private static final int MESSAGE_BYTES_MIN = 2_048;
+    private static final int OVERHEAD_BYTES = 32;
     private static final int WANTED_PART = 4;
 
     public static final GossipSettings DEFAULT = new GossipSettings(1, 64 * 1024, 64, 5, Safeguards.ALL);
 
     public GossipSettings {
         Invariant.check(fanout > 0 && reportsPerRound > 0 && repeatPauses >= 0, "fanout and reportsPerRound must be positive, and repeatPauses not negative");
-        Invariant.check(messageBytesMax >= BYTES_LEAST, "a message must be able to hold the bucket hashes of a large cluster");
+        Invariant.check(messageBytesMax >= MESSAGE_BYTES_MIN, "a message must be able to hold the bucket hashes of a large cluster");
     }
 
     /// Returns the number of bytes in a message that are available for reports.
     int reportBytesMax() {
-        return messageBytesMax - wantedBytesMax() - AROUND_BYTES;
+        return messageBytesMax - wantedBytesMax() - OVERHEAD_BYTES;
     }
 
     /// Returns the number of bytes in a message that are available for the ids of nodes whose reports are wanted.

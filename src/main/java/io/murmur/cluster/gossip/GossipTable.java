@@ -31,7 +31,7 @@ public final class GossipTable {
     /// Returns an empty table.
     ///
     /// @param members the number of nodes that may have reports
-    public static GossipTable ofNobody(int members) {
+    public static GossipTable empty(int members) {
         int count = 1;
         while ((long) count * count < (long) BYTES_RATIO * members && count < BucketHashes.BUCKETS_MAX) {
             count *= 2;
@@ -75,7 +75,7 @@ public final class GossipTable {
 
     /// Returns a copy with only the reports about `members`.
     GossipTable keeping(Members members) {
-        GossipTable kept = ofNobody(members.count());
+        GossipTable kept = empty(members.count());
         for (DatedReport known : all()) {
             kept = members.contains(known.origin()) ? kept.put(known) : kept;
         }

@@ -20,7 +20,7 @@ final class OwnReports {
     private long roundsSince;
     /// Whether other nodes have a report about this node whose version is higher than that of this process's last
     /// report.
-    private boolean outdone;
+    private boolean isSuperseded;
 
     /// Creates the reporter.
     ///
@@ -52,7 +52,7 @@ final class OwnReports {
     /// They are only included in the next one.
     private boolean isDue(Report before, NodeCondition condition, int members) {
         int pause = settings.pauseRounds(members);
-        return outdone
+        return isSuperseded
                 || condition.isUrgentAfter(before.condition())
                 || (!condition.equals(before.condition()) && roundsSince >= pause)
                 || (settings.repeatPauses() > 0 && roundsSince >= (long) pause * settings.repeatPauses());
@@ -63,23 +63,23 @@ final class OwnReports {
         Report report = new Report(self, version, condition, delays);
         last = report;
         roundsSince = 0;
-        outdone = false;
+        isSuperseded = false;
         return report;
     }
 
     /// Records the version of another node's report about this node. If that version is higher than the own one, it
     /// comes from an earlier process, and the next report must exceed it.
-    void heard(Version told) {
-        if (settings.safeguards().has(Safeguard.OUTDO_OWN_PAST) && told.compareTo(version) > 0) {
-            version = version.outdoing(told);
-            outdone = true;
+    void heard(Version received) {
+        if (settings.safeguards().has(Safeguard.SUPERSEDE_OWN_OLD_REPORTS) && received.compareTo(version) > 0) {
+            version = version.superseding(received);
+            isSuperseded = true;
         }
     }
 
     /// Returns the last report with a higher version if [#heard] has made that necessary, and otherwise null.
     @Nullable
-    Report again() {
+    Report reissueIfSuperseded() {
         Report before = last;
-        return outdone && before != null ? make(before.condition(), before.delays()) : null;
+        return isSuperseded && before != null ? make(before.condition(), before.delays()) : null;
     }
 }

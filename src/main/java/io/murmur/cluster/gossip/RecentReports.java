@@ -37,22 +37,22 @@ final class RecentReports {
 
     /// Returns the recent reports to send, newest first. The reports in `heard` are omitted, because the other node
     /// has just sent them.
-    List<AgedReport> toTell(GossipTable table, List<AgedReport> heard, Now now) {
+    List<AgedReport> toSend(GossipTable table, List<AgedReport> heard, Now now) {
         TreeMap<NodeId, Version> known = new TreeMap<>();
-        heard.forEach(told -> known.put(told.report().origin(), told.report().version()));
-        List<AgedReport> telling = new ArrayList<>();
+        heard.forEach(received -> known.put(received.report().origin(), received.report().version()));
+        List<AgedReport> selected = new ArrayList<>();
         int bytes = 0;
         for (Map.Entry<NodeId, Long> each : learntInRound.sequencedEntrySet().reversed()) {
             DatedReport mine = table.of(each.getKey());
             if (mine != null && !mine.report().version().equals(known.get(each.getKey()))) {
-                AgedReport report = mine.toTell(now);
+                AgedReport report = mine.withAge(now);
                 bytes += report.bytesMax();
                 if (bytes > BYTES_MAX) {
                     break;
                 }
-                telling.add(report);
+                selected.add(report);
             }
         }
-        return telling;
+        return selected;
     }
 }

@@ -34,7 +34,7 @@ final class ReportSelection {
                 drawn = true;
                 shuffle(rest.subList(next, rest.size()));
             }
-            AgedReport report = rest.get(next).toTell(now);
+            AgedReport report = rest.get(next).withAge(now);
             bytes += report.bytesMax();
             if (bytes > bytesMax && !page.isEmpty()) {
                 break;

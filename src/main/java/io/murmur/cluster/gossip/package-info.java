@@ -9,7 +9,7 @@
 ///
 /// - A node never replaces a report with an older one ([Safeguard#NEWEST_REPORT_WINS]).
 /// - Only a node itself creates reports about it, and they supersede those of its earlier processes
-///   ([Safeguard#OUTDO_OWN_PAST]).
+///   ([Safeguard#SUPERSEDE_OWN_OLD_REPORTS]).
 /// - Messages have a maximum size.
 ///
 /// All reports are hints, and no guarantee of Murmur depends on them. `cluster.membership` decides which nodes are

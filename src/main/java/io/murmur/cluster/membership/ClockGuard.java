@@ -32,7 +32,7 @@ final class ClockGuard {
     /// Compares the clocks again, and updates the verdict.
     ///
     /// @param peers all other members
-    void judge(Collection<PeerState> peers, Now now) {
+    void update(Collection<PeerState> peers, Now now) {
         int needed = Quorums.majorityOf(peers.size() + 1);
         List<Long> leads = new ArrayList<>();
         for (PeerState peer : peers) {

@@ -36,7 +36,7 @@ final class ClockOffsetWindow {
     }
 
     void sample(long peerWallMillis, Now now) {
-        turn(now);
+        rotateBuckets(now);
         if (isEmpty()) {
             firstSampled = now.nanos();
         }
@@ -45,7 +45,7 @@ final class ClockOffsetWindow {
     }
 
     boolean isKnown(Now now) {
-        turn(now);
+        rotateBuckets(now);
         return !isEmpty() && now.nanos() - firstSampled >= bucketNanos;
     }
 
@@ -55,7 +55,7 @@ final class ClockOffsetWindow {
 
     /// Returns how far this node's clock is ahead, in milliseconds. May be called only while [#isKnown] is true.
     long leadMillis(Now now) {
-        turn(now);
+        rotateBuckets(now);
         return now.ownMillis() - monotonicMillis(now.nanos()) + Math.min(current, previous);
     }
 
@@ -73,7 +73,7 @@ final class ClockOffsetWindow {
         return now.ownMillis() - monotonicMillis(now.nanos()) + last;
     }
 
-    private void turn(Now now) {
+    private void rotateBuckets(Now now) {
         long age = now.nanos() - bucketStarted;
         if (isEmpty() || age >= bucketNanos) {
             previous = age < 2 * bucketNanos ? current : NONE;

@@ -6,6 +6,6 @@ import io.murmur.machine.NodeId;
 /// A notice for the log that a heartbeat was rejected. [RefusalLog] limits how often it is published.
 ///
 /// @param node the id that the sender claims
-/// @param sentence a message that says what is wrong, and what to do
-public record HeartbeatRefused(NodeId node, HeartbeatVerdict.Reason reason, String sentence)
+/// @param message a message that says what is wrong, and what to do
+public record HeartbeatRefused(NodeId node, HeartbeatVerdict.Reason reason, String message)
         implements MembershipNotice {}

@@ -18,7 +18,7 @@ final class MedianClock {
     private final MembershipLimits limits;
     private TimeOfDay time = new TimeOfDay(0, 0, 0);
     private long baseMillis;
-    private long countsFrom;
+    private long compareFromNanos;
 
     MedianClock(MembershipLimits limits) {
         this.limits = limits;
@@ -28,7 +28,7 @@ final class MedianClock {
     void begin(Now now) {
         time = TimeOfDay.own(now);
         baseMillis = time.baseMillis();
-        countsFrom = now.nanos();
+        compareFromNanos = now.nanos();
     }
 
     TimeOfDay time() {
@@ -38,9 +38,9 @@ final class MedianClock {
     /// Updates the time on a tick.
     ///
     /// @param peers all other members
-    void judge(Collection<PeerState> peers, Now now) {
+    void tick(Collection<PeerState> peers, Now now) {
         noticeSuspension(now);
-        if (now.hasReached(countsFrom)) {
+        if (now.hasReached(compareFromNanos)) {
             compare(peers, now);
         }
     }
@@ -57,8 +57,8 @@ final class MedianClock {
         boolean isDelay = latestLead > 0 && latestLead <= limits.guardMillis();
         TimeOfDay next = new TimeOfDay(
                 TimeOfDay.baseMillis(now),
-                worthMentioning(leads.get(leads.size() / 2)),
-                isDelay ? 0 : worthMentioning(latestLead));
+                zeroIfSmall(leads.get(leads.size() / 2)),
+                isDelay ? 0 : zeroIfSmall(latestLead));
         if (next.differsFrom(time)) {
             time = next;
         }
@@ -69,12 +69,12 @@ final class MedianClock {
     private void noticeSuspension(Now now) {
         long base = TimeOfDay.baseMillis(now);
         if (base - baseMillis > limits.guardMillis()) {
-            countsFrom = now.nanosAfterMillis(limits.stallMillis());
+            compareFromNanos = now.nanosAfterMillis(limits.stallMillis());
         }
         baseMillis = base;
     }
 
-    private static long worthMentioning(long leadMillis) {
+    private static long zeroIfSmall(long leadMillis) {
         return Math.abs(leadMillis) < MembershipView.LEAD_STEP_MILLIS ? 0 : leadMillis;
     }
 }

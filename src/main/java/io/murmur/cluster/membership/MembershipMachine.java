@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class MembershipMachine implements Machine<MembershipInput, Void> {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final long MEMORIES_MILLIS = 5_000;
+    private static final long SAVE_PROGRESS_MILLIS = 5_000;
 
     private final Introduction self;
 
@@ -47,7 +47,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private final MembershipLimits limits;
 
     private final ClockGuard clockGuard;
-    private final MedianClock middleClock;
+    private final MedianClock medianClock;
     private final StartConfirmation confirmation;
     private final RefusalLog refusals = new RefusalLog();
     /// The state of each other member.
@@ -61,10 +61,10 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private long inputAt;
     private long clocksCountFrom;
     private OwnProgress dataDirectory;
-    private boolean settled;
+    private boolean isConfirmed;
     private boolean wasHeard;
     private boolean mayBeAlone;
-    private long settledAt;
+    private long confirmableAt;
     private PeerProgressTable saved;
     private long savedAt;
     private @Nullable MembershipView published;
@@ -74,13 +74,13 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     /// @param self the identity of this process
     /// @param formed the cluster in its current epoch
     /// @param endpoints this node's addresses for clients
-    /// @param memories the progress of the other members, as an earlier process of this node stored it
+    /// @param progressTable the progress of the other members, as an earlier process of this node stored it
     /// @param safeguards the enabled safety rules; all of them except in tests
     public MembershipMachine(
             Introduction self,
             FormedCluster formed,
             ClientEndpoints endpoints,
-            PeerProgressTable memories,
+            PeerProgressTable progressTable,
             MembershipLimits limits,
             Safeguards safeguards) {
         Invariant.check(
@@ -92,14 +92,14 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         this.endpoints = endpoints;
         this.limits = limits;
         this.dataDirectory = new OwnProgress(DataDirectoryStarts.NONE, 0, false);
-        this.saved = memories;
+        this.saved = progressTable;
         this.check = new HeartbeatCheck(self, formed);
         this.clockGuard = new ClockGuard(limits.guardMillis());
-        this.middleClock = new MedianClock(limits);
+        this.medianClock = new MedianClock(limits);
         this.confirmation = new StartConfirmation(safeguards);
         for (FormedCluster.Member member : formed.members()) {
             if (!member.node().equals(self.node())) {
-                peers.put(member.node(), new PeerState(member, self.boot(), memories.of(member.node()), limits));
+                peers.put(member.node(), new PeerState(member, self.boot(), progressTable.of(member.node()), limits));
             }
         }
     }
@@ -112,28 +112,28 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         switch (input) {
             case MembershipInput.Started(var own) -> start(own, now, out);
             case MembershipInput.HeartbeatHeard(var heartbeat, var senderWallMillis) ->
-                hear(heartbeat, senderWallMillis, now, out);
+                onHeartbeat(heartbeat, senderWallMillis, now, out);
             case MembershipInput.FramesHeard(var senders) -> senders.forEach(sender -> frameHeard(sender, now));
             case MembershipInput.ProcessEnded(var node, var boot) -> end(node, boot);
-            case MembershipInput.EpochChanged(var later) -> follow(later, now, out);
+            case MembershipInput.EpochChanged(var later) -> onEpochChanged(later, now, out);
             case MembershipInput.TransportChanged(var isJoined) -> joined = isJoined;
             case MembershipInput.Ticked(var own, var isAllowed) -> {
                 mayBeAlone = isAllowed;
                 tick(own, now, out);
             }
         }
-        settle(now, out);
-        judgeTransport(now, out);
+        confirmStartIfPossible(now, out);
+        checkMayFoundPekkoCluster(now, out);
         publishChange(now, out);
     }
 
     private void start(OwnProgress own, Now now, Outputs<Void> out) {
         dataDirectory = own;
-        settledAt = now.nanosAfterMillis(limits.unreachableMillis());
+        confirmableAt = now.nanosAfterMillis(limits.unreachableMillis());
         savedAt = now.nanos();
         clocksCountFrom = now.nanos();
-        middleClock.begin(now);
-        greetAll(now, out);
+        medianClock.begin(now);
+        sendHeartbeats(now, out);
         if (!peers.isEmpty()) {
             List<String> names =
                     peers.values().stream().map(peer -> peer.member().name()).toList();
@@ -147,14 +147,14 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private void noticeStall(Now now) {
         long nanos = now.nanos() - inputAt;
         if (published != null && nanos > limits.stallMillis() * NANOS_PER_MILLI) {
-            peers.values().forEach(peer -> peer.forgiveSilence(nanos));
-            settledAt += nanos;
+            peers.values().forEach(peer -> peer.discountPause(nanos));
+            confirmableAt += nanos;
             clocksCountFrom = now.nanosAfterMillis(limits.heartbeatMillis());
         }
         inputAt = now.nanos();
     }
 
-    private void follow(FormedCluster later, Now now, Outputs<Void> out) {
+    private void onEpochChanged(FormedCluster later, Now now, Outputs<Void> out) {
         formed = later;
         check = new HeartbeatCheck(self, later);
         peers.keySet().retainAll(later.nodes());
@@ -162,12 +162,12 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
             if (!member.node().equals(self.node()) && !peers.containsKey(member.node())) {
                 PeerState peer = new PeerState(member, self.boot(), saved.of(member.node()), limits);
                 peers.put(member.node(), peer);
-                greet(peer, now, out);
+                sendHeartbeat(peer, now, out);
             }
         }
     }
 
-    private void hear(Heartbeat heartbeat, long senderWallMillis, Now now, Outputs<Void> out) {
+    private void onHeartbeat(Heartbeat heartbeat, long senderWallMillis, Now now, Outputs<Void> out) {
         NodeId sender = heartbeat.self().node();
         PeerState peer = peers.get(sender);
         switch (judge(heartbeat, peer, now)) {
@@ -197,28 +197,28 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     }
 
     private void accept(PeerState peer, Heartbeat heartbeat, long senderWallMillis, Now now, Outputs<Void> out) {
-        boolean fresh = peer.accept(heartbeat, senderWallMillis, now);
+        boolean isNewProcess = peer.accept(heartbeat, senderWallMillis, now);
         HeartbeatVerdict.Refused copied = peer.takeSuspicion();
         if (copied != null) {
             report(heartbeat.self().node(), copied, now, out);
         }
-        PeerProgress ours = heartbeat.contact().remembers();
-        if (ours.contradicts(self, dataDirectory)) {
+        PeerProgress ownRememberedProgress = heartbeat.contact().remembers();
+        if (ownRememberedProgress.contradicts(self, dataDirectory)) {
             out.publish(new OldCopyRestored("node " + heartbeat.self().name() + " remembers writes up to "
-                    + ours.synced() + " that this node's data directory lacks: it was rolled back"));
+                    + ownRememberedProgress.synced() + " that this node's data directory lacks: it was rolled back"));
         }
-        if (fresh) {
+        if (isNewProcess) {
             // Compare the clock before the member counts as reachable, because expiry depends on it.
-            middleClock.compare(peers.values(), now);
+            medianClock.compare(peers.values(), now);
         }
-        if (fresh || heartbeat.contact().answer()) {
-            greet(peer, now, out);
+        if (isNewProcess || heartbeat.contact().answer()) {
+            sendHeartbeat(peer, now, out);
         }
     }
 
     private void report(NodeId sender, HeartbeatVerdict.Refused refused, Now now, Outputs<Void> out) {
-        if (refusals.isWorthSaying(sender, refused.reason(), now)) {
-            out.publish(new HeartbeatRefused(sender, refused.reason(), refused.sentence()));
+        if (refusals.shouldLog(sender, refused.reason(), now)) {
+            out.publish(new HeartbeatRefused(sender, refused.reason(), refused.message()));
         }
     }
 
@@ -239,30 +239,30 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private void tick(OwnProgress own, Now now, Outputs<Void> out) {
         dataDirectory = own;
         if (now.hasReached(heartbeatDueAt)) {
-            greetAll(now, out);
+            sendHeartbeats(now, out);
         }
         if (now.hasReached(clocksCountFrom)) {
-            clockGuard.judge(peers.values(), now);
+            clockGuard.update(peers.values(), now);
         }
-        middleClock.judge(peers.values(), now);
-        if (now.nanos() - savedAt >= MEMORIES_MILLIS * NANOS_PER_MILLI) {
-            saveMemories(now, out);
+        medianClock.tick(peers.values(), now);
+        if (now.nanos() - savedAt >= SAVE_PROGRESS_MILLIS * NANOS_PER_MILLI) {
+            saveProgress(now, out);
         }
     }
 
-    private void saveMemories(Now now, Outputs<Void> out) {
+    private void saveProgress(Now now, Outputs<Void> out) {
         savedAt = now.nanos();
         TreeMap<NodeId, PeerProgress> remembered = new TreeMap<>();
         peers.forEach((node, peer) -> remembered.put(node, peer.remembered()));
-        PeerProgressTable memories = new PeerProgressTable(remembered);
-        if (!memories.equals(saved)) {
-            saved = memories;
-            out.publish(memories);
+        PeerProgressTable progressTable = new PeerProgressTable(remembered);
+        if (!progressTable.equals(saved)) {
+            saved = progressTable;
+            out.publish(progressTable);
         }
     }
 
-    private void settle(Now now, Outputs<Void> out) {
-        if (settled) {
+    private void confirmStartIfPossible(Now now, Outputs<Void> out) {
+        if (isConfirmed) {
             return;
         }
         // A peer with a later epoch cannot confirm the start: this node may have more replicas than it knows, or
@@ -270,21 +270,21 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         Predicate<PeerState> confirms = peer -> peer.hasHeardUs() && peer.epoch() <= formed.epoch();
         boolean byAll = peers.values().stream().allMatch(confirms);
         wasHeard |= peers.values().stream().anyMatch(confirms);
-        if (confirmation.isGiven(byAll, wasHeard, now.hasReached(settledAt), mayBeAlone)) {
-            settled = true;
+        if (confirmation.isGiven(byAll, wasHeard, now.hasReached(confirmableAt), mayBeAlone)) {
+            isConfirmed = true;
             // Send heartbeats at once, so that the other members start to count this node's replicas.
-            greetAll(now, out);
+            sendHeartbeats(now, out);
         }
     }
 
-    private void greetAll(Now now, Outputs<Void> out) {
+    private void sendHeartbeats(Now now, Outputs<Void> out) {
         heartbeatDueAt = now.nanosAfterMillis(limits.pauseMillis());
-        peers.values().forEach(peer -> greet(peer, now, out));
+        peers.values().forEach(peer -> sendHeartbeat(peer, now, out));
     }
 
-    private void greet(PeerState peer, Now now, Outputs<Void> out) {
+    private void sendHeartbeat(PeerState peer, Now now, Outputs<Void> out) {
         Contact contact = new Contact(!peer.isKnown(), joined, peer.heardBoot(now), peer.remembered());
-        OwnProgress report = dataDirectory.answeringIf(settled);
+        OwnProgress report = dataDirectory.answeringIf(isConfirmed);
         out.send(
                 peer.member().node(),
                 new Heartbeat(formed.cluster(), self, formed.epoch(), endpoints, report, contact));
@@ -292,7 +292,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
 
     /// Publishes a notice when this node may found the Pekko cluster. Only the node with the lowest name may do so,
     /// and only while no other member is in a Pekko cluster. This rules out a second Pekko cluster.
-    private void judgeTransport(Now now, Outputs<Void> out) {
+    private void checkMayFoundPekkoCluster(Now now, Outputs<Void> out) {
         boolean lowest = formed.members().getFirst().node().equals(self.node());
         boolean may = lowest && !joined && peers.values().stream().allMatch(peer -> peer.isSurelyOutside(now));
         if (may && !mayForm) {
@@ -314,13 +314,13 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
                                     true,
                                     endpoints,
                                     joined,
-                                    dataDirectory.answeringIf(settled).answers())
+                                    dataDirectory.answeringIf(isConfirmed).answers())
                             : peer.view(now));
         }
         MembershipView last = published;
         MembershipView next = new MembershipView(
-                last == null ? 1 : last.version() + 1, members, clockGuard.verdict(), middleClock.time(), settled);
-        if (last == null || !last.saysTheSameAs(next)) {
+                last == null ? 1 : last.version() + 1, members, clockGuard.verdict(), medianClock.time(), isConfirmed);
+        if (last == null || !last.hasSameContentAs(next)) {
             published = next;
             out.publish(next);
         }

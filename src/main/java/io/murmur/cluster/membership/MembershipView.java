@@ -44,7 +44,7 @@ public record MembershipView(long version, List<MemberView> members, Clock clock
         return null;
     }
 
-    boolean saysTheSameAs(MembershipView other) {
+    boolean hasSameContentAs(MembershipView other) {
         return members.equals(other.members)
                 && isConfirmed == other.isConfirmed
                 && clock.equals(other.clock)

@@ -22,7 +22,7 @@ final class PeerState {
     private final long doubtNanos;
     private final ClockOffsetWindow clock;
     private @Nullable Heartbeat last;
-    private long saidHeartbeatAt;
+    private long lastHeartbeatAt;
     private long heardAt;
     /// The time at which the member last reported that it receives this process's heartbeats. Valid only if
     /// `heardUs` is true.
@@ -74,15 +74,15 @@ final class PeerState {
     /// Only heartbeats prove that a particular process is alive. Other frames are recorded here without a boot
     /// number, so the frames of a restarted process would make its predecessor seem alive forever.
     HeartbeatCheck.@Nullable Known known(Now now) {
-        return last == null ? null : new HeartbeatCheck.Known(last.self(), hasSaidHeartbeatLately(now));
+        return last == null ? null : new HeartbeatCheck.Known(last.self(), hasRecentHeartbeat(now));
     }
 
     /// Records an accepted heartbeat.
     ///
     /// @return whether it is the first heartbeat, or comes from another process than the previous one
     boolean accept(Heartbeat heartbeat, long senderWallMillis, Now now) {
-        boolean fresh = last == null || last.self().boot() != heartbeat.self().boot();
-        if (fresh) {
+        boolean isNewProcess = last == null || last.self().boot() != heartbeat.self().boot();
+        if (isNewProcess) {
             clock.clear();
             suspicion = null;
             heardUs = false;
@@ -94,10 +94,10 @@ final class PeerState {
         last = heartbeat;
         ended = false;
         remembered = remembered.after(heartbeat.self(), heartbeat.dataDirectory());
-        saidHeartbeatAt = now.nanos();
+        lastHeartbeatAt = now.nanos();
         heardAt = now.nanos();
         clock.sample(senderWallMillis, now);
-        return fresh;
+        return isNewProcess;
     }
 
     /// Records that another process on the member's data directory sent a heartbeat while the known process still
@@ -126,7 +126,7 @@ final class PeerState {
     }
 
     /// Discounts a pause of this process, during which the member only seemed to be silent.
-    void forgiveSilence(long nanos) {
+    void discountPause(long nanos) {
         heardAt += nanos;
         heardUsAt += nanos;
     }
@@ -141,7 +141,7 @@ final class PeerState {
     /// this process started.
     boolean isSurelyOutside(Now now) {
         return last != null
-                && hasSaidHeartbeatLately(now)
+                && hasRecentHeartbeat(now)
                 && hearsUs(last)
                 && !last.contact().joined();
     }
@@ -174,7 +174,7 @@ final class PeerState {
         return !ended && now.nanos() - heardAt <= silenceNanos;
     }
 
-    private boolean hasSaidHeartbeatLately(Now now) {
-        return !ended && now.nanos() - saidHeartbeatAt <= silenceNanos;
+    private boolean hasRecentHeartbeat(Now now) {
+        return !ended && now.nanos() - lastHeartbeatAt <= silenceNanos;
     }
 }

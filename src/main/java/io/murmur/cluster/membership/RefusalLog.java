@@ -8,23 +8,23 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Limits how often rejected heartbeats are logged. Within [#PAUSE_MILLIS], it allows one line for each node and
-/// reason, and at most [#PLACES] lines in total, so that invented ids cannot fill the log.
+/// reason, and at most [#ENTRIES_MAX] lines in total, so that invented ids cannot fill the log.
 final class RefusalLog {
 
     static final long PAUSE_MILLIS = 10_000;
-    static final int PLACES = 128;
+    static final int ENTRIES_MAX = 128;
 
     private record Entry(NodeId node, HeartbeatVerdict.Reason reason) {}
 
     /// The time at which each rejection may be logged again, earliest first.
     private final Map<Entry, Long> silentUntil = new LinkedHashMap<>();
 
-    boolean isWorthSaying(NodeId node, HeartbeatVerdict.Reason reason, Now now) {
+    boolean shouldLog(NodeId node, HeartbeatVerdict.Reason reason, Now now) {
         Iterator<Long> oldest = silentUntil.values().iterator();
         while (oldest.hasNext() && now.hasReached(oldest.next())) {
             oldest.remove();
         }
-        return silentUntil.size() < PLACES
+        return silentUntil.size() < ENTRIES_MAX
                 && silentUntil.putIfAbsent(new Entry(node, reason), now.nanosAfterMillis(PAUSE_MILLIS)) == null;
     }
 }

@@ -94,7 +94,7 @@ public record Namespace(
     }
 
     /// Returns the closing sentence for an error that a command gets because its key is in this namespace.
-    public String sentenceForErrors() {
+    public String errorSuffix() {
         return "The key is in the namespace " + described() + ".";
     }
 
@@ -111,16 +111,16 @@ public record Namespace(
         };
     }
 
-    /// Returns [#asksAllOfTries(int)] for the write quorum of the namespace.
-    public boolean asksAllOfTries() {
-        return asksAllOfTries(writeQuorum);
+    /// Returns [#checksAllReplicasOnRetry(int)] for the write quorum of the namespace.
+    public boolean checksAllReplicasOnRetry() {
+        return checksAllReplicasOnRetry(writeQuorum);
     }
 
     /// Returns whether a retried write first looks for an earlier attempt on all replicas. With a quorum of 1, a
     /// single replica may have executed the attempt, or may be the only one that a reader asked.
     ///
     /// @param replicas the write's W
-    public boolean asksAllOfTries(int replicas) {
+    public boolean checksAllReplicasOnRetry(int replicas) {
         return Math.min(readQuorum, replicas) == 1;
     }
 }

@@ -44,7 +44,7 @@ final class Changes {
             // succeed.
             next.sets.replaceAll(set -> new PartitionMap.ReplicaSet(next.last.epoch() + 1, set.nodes(), set.move()));
         }
-        next.aim(next.draft, wanted);
+        next.planTowards(next.draft, wanted);
         next.draft.clear();
     }
 
@@ -55,10 +55,10 @@ final class Changes {
             case LEAVE -> leave(next.member(name));
             case LOSE -> lose(name, "");
             case REPLACE -> replace(name, change.value().isEmpty() ? name : change.value());
-            case WEIGHT -> next.put(next.member(name).placed(next.member(name).zone(), weightIn(change.value())));
+            case WEIGHT -> next.put(next.member(name).placed(next.member(name).zone(), parseWeight(change.value())));
             case ZONE ->
                 next.put(next.member(name)
-                        .placed(zoneIn(change.value()), next.member(name).weight()));
+                        .placed(parseZone(change.value()), next.member(name).weight()));
             case ADDRESS -> {
                 Orders.requireFree(change.value(), name, next);
                 next.put(next.member(name).at(change.value(), true));
@@ -88,7 +88,7 @@ final class Changes {
         if (before == null || before.state() != State.ACTIVE) {
             return " gets its replicas from another change of the draft; murmur plan shows it";
         }
-        return running != null && running.target().names(before.node())
+        return running != null && running.target().involves(before.node())
                 ? " gets its share from the running plan; murmur plan watch shows the progress"
                 : " already holds data; if it has less than its share, run murmur plan balance";
     }
@@ -100,7 +100,7 @@ final class Changes {
     private void leave(Member member) {
         // After an abort, a node may be waiting and still have rows to hand over.
         boolean holdsNothing =
-                member.state() == State.WAITING && !next.last.partitionMap().names(member.node());
+                member.state() == State.WAITING && !next.last.partitionMap().involves(member.node());
         if (holdsNothing && !isReachable(member)) {
             next.remove(member.name());
         } else if (isReachable(member)) {
@@ -111,19 +111,19 @@ final class Changes {
         }
     }
 
-    private void replace(String name, String heirName) {
-        Member was = lose(name, heirName);
-        if (next.members.containsKey(heirName)) {
-            next.put(waiting(heirName).placed(was.zone(), was.weight()).in(State.ACTIVE));
+    private void replace(String name, String replacementName) {
+        Member was = lose(name, replacementName);
+        if (next.members.containsKey(replacementName)) {
+            next.put(waiting(replacementName).placed(was.zone(), was.weight()).in(State.ACTIVE));
         }
     }
 
     /// Declares the node `name` lost, and returns its entry as a member. If the node is already lost, this only
     /// changes its replacement.
-    private Member lose(String name, String heir) {
+    private Member lose(String name, String replacement) {
         Lost known = next.members.containsKey(name)
                 ? null
-                : next.unclaimed().stream()
+                : next.awaitingReplacement().stream()
                         .filter(one -> one.was().name().equals(name))
                         .findFirst()
                         .orElse(null);
@@ -133,7 +133,7 @@ final class Changes {
         }
         next.remove(name);
         next.lost.remove(known);
-        next.lost.add(new Lost(member, heir));
+        next.lost.add(new Lost(member, replacement));
         requireMajorities(name);
         return member;
     }
@@ -155,16 +155,16 @@ final class Changes {
         }
     }
 
-    private static int weightIn(String text) {
+    private static int parseWeight(String text) {
         int weight = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
         if (weight < 1 || weight > WEIGHT_MAX) {
             throw new PlanRefused(
-                    "a weight is a whole number from 1 to " + WEIGHT_MAX + "; the usual one is " + Member.USUAL_WEIGHT);
+                    "a weight is a whole number from 1 to " + WEIGHT_MAX + "; the usual one is " + Member.DEFAULT_WEIGHT);
         }
         return weight;
     }
 
-    private static String zoneIn(String text) {
+    private static String parseZone(String text) {
         if (!text.matches(ZONE)) {
             throw new PlanRefused("the name of a zone has at most 63 letters, digits, dots, dashes and underscores");
         }

@@ -62,7 +62,7 @@ final class NextEpoch {
     /// name.
     void remove(String name) {
         if (members.remove(name) != null) {
-            lost.replaceAll(one -> one.heir().equals(name) ? new Lost(one.was(), "") : one);
+            lost.replaceAll(one -> one.replacement().equals(name) ? new Lost(one.was(), "") : one);
         }
     }
 
@@ -83,19 +83,19 @@ final class NextEpoch {
     }
 
     /// Returns the lost nodes whose replacements have not joined yet.
-    List<Lost> unclaimed() {
+    List<Lost> awaitingReplacement() {
         return lost.stream()
-                .filter(one -> !one.heir().isEmpty() && !members.containsKey(one.heir()))
+                .filter(one -> !one.replacement().isEmpty() && !members.containsKey(one.replacement()))
                 .toList();
     }
 
     /// Starts a plan, or gives the running plan a new target. Moves that are in progress continue.
     ///
     /// @param wanted the rules at the end of the plan
-    void aim(List<Planning.Change> changes, FormedCluster.Rules wanted) {
+    void planTowards(List<Planning.Change> changes, FormedCluster.Rules wanted) {
         List<Placement.Member> holders = Stream.concat(
                         members.values().stream().filter(member -> member.state() == State.ACTIVE),
-                        unclaimed().stream().map(Lost::was))
+                        awaitingReplacement().stream().map(Lost::was))
                 .map(member -> new Placement.Member(member.node(), member.zone(), member.weight()))
                 .toList();
         if (holders.size() < wanted.replicas()) {
@@ -106,7 +106,7 @@ final class NextEpoch {
                 last.epoch() + 1,
                 last.partitionMap().partitions(),
                 sets.stream()
-                        .map(set -> new PartitionMap.ReplicaSet(1, inherited(set.after())))
+                        .map(set -> new PartitionMap.ReplicaSet(1, withReplacements(set.after())))
                         .toList());
         PartitionMap target = Placement.after(base, holders, wanted.replicas());
         Planning.Plan before = plan;
@@ -126,11 +126,11 @@ final class NextEpoch {
     }
 
     /// Substitutes the replacements for the lost nodes in `nodes`, and returns the list.
-    private List<NodeId> inherited(List<NodeId> nodes) {
+    private List<NodeId> withReplacements(List<NodeId> nodes) {
         for (Lost one : lost) {
-            Member heir = members.get(one.heir());
-            if (heir != null && !nodes.contains(heir.node())) {
-                Collections.replaceAll(nodes, one.was().node(), heir.node());
+            Member replacement = members.get(one.replacement());
+            if (replacement != null && !nodes.contains(replacement.node())) {
+                Collections.replaceAll(nodes, one.was().node(), replacement.node());
             }
         }
         return nodes;
@@ -139,7 +139,7 @@ final class NextEpoch {
     /// Ends the plan with the outcome `how`. A lost node that the map no longer lists needs no replacement.
     void end(String how) {
         PartitionMap map = map();
-        lost.replaceAll(one -> map.names(one.was().node()) ? one : new Lost(one.was(), ""));
+        lost.replaceAll(one -> map.involves(one.was().node()) ? one : new Lost(one.was(), ""));
         plan = null;
         outcome = how;
     }

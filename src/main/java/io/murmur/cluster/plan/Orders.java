@@ -49,7 +49,7 @@ public final class Orders {
         Planning.Plan plan = last.planning().plan();
         if (plan != null) {
             throw new PlanRefused("replicas and namespaces change only while no other plan runs, but this plan is running: "
-                    + Steps.wordsOf(plan) + ". Wait for it with murmur plan watch, or end it with murmur plan abort");
+                    + Steps.describe(plan) + ". Wait for it with murmur plan watch, or end it with murmur plan abort");
         }
     }
 
@@ -112,7 +112,7 @@ public final class Orders {
         }
         Planning.Plan plan = running(next);
         for (Lost one : next.lost) {
-            if (last.partitionMap().names(one.was().node())) {
+            if (last.partitionMap().involves(one.was().node())) {
                 throw new PlanRefused(one.was().name()
                         + " is permanently lost, so its replicas must be rebuilt; pause the plan, or add"
  + " changes to it");
@@ -125,11 +125,11 @@ public final class Orders {
                 (_, member) -> member.in(holders.contains(member.node()) ? State.ACTIVE : State.WAITING));
         FormedCluster.Rules old = next.rules;
         if (next.sets.stream().allMatch(set -> set.nodes().size() == old.replicas())) {
-            next.end("The last plan was aborted: " + Steps.wordsOf(plan) + ".");
+            next.end("The last plan was aborted: " + Steps.describe(plan) + ".");
         } else {
             next.rules = plan.rules();
             next.plan = null;
-            next.aim(List.of(new Planning.Change(Planning.Kind.REPLICAS, "", "" + old.replicas(), old)), old);
+            next.planTowards(List.of(new Planning.Change(Planning.Kind.REPLICAS, "", "" + old.replicas(), old)), old);
         }
         return next.finish();
     }
@@ -138,8 +138,8 @@ public final class Orders {
     public static FormedCluster admit(FormedCluster last, Viewpoint viewpoint, Applicant applicant) {
         NextEpoch next = new NextEpoch(last, viewpoint);
         String name = applicant.name();
-        Lost predecessor = next.unclaimed().stream()
-                .filter(one -> one.heir().equals(name))
+        Lost predecessor = next.awaitingReplacement().stream()
+                .filter(one -> one.replacement().equals(name))
                 .findFirst()
                 .orElse(null);
         requireNew(applicant, last);
@@ -154,10 +154,10 @@ public final class Orders {
         Member member = new Member(name, applicant.node()).at(applicant.address(), isFixed);
         if (predecessor != null) {
             next.put(member.placed(predecessor.was().zone(), predecessor.was().weight()));
-            next.aim(List.of(), Objects.requireNonNullElse(last.nextRules(), next.rules));
+            next.planTowards(List.of(), Objects.requireNonNullElse(last.nextRules(), next.rules));
         } else if (applicant.atOnce() && last.nextRules() == null) {
             next.put(member);
-            next.aim(List.of(new Planning.Change(Planning.Kind.JOIN, name, "")), next.rules);
+            next.planTowards(List.of(new Planning.Change(Planning.Kind.JOIN, name, "")), next.rules);
         } else if (applicant.atOnce()) {
             throw new PlanRefused("replicas or namespaces are being changed; " + name + " joins afterwards");
         } else {

@@ -116,7 +116,7 @@ public final class Steps {
         if (own != null
                 && own.state() == State.LEAVING
                 && facts.emptyEpoch() == next.last.epoch()
-                && !next.last.partitionMap().names(self)) {
+                && !next.last.partitionMap().involves(self)) {
             next.remove(own.name());
         }
     }
@@ -130,7 +130,7 @@ public final class Steps {
     private static void endIfDone(NextEpoch next, Planning.Plan plan, Prefix prefix) {
         boolean waits = Moves.left(next.map(), plan.target()) > 0
                 || !plan.awaited().isEmpty()
-                || !next.unclaimed().isEmpty()
+                || !next.awaitingReplacement().isEmpty()
                 || next.members.values().stream().anyMatch(member -> member.state() == State.LEAVING);
         String reserved = next.last.reservedNamespace();
         if (waits || (reserved != null && prefix == Prefix.UNKNOWN)) {
@@ -145,11 +145,11 @@ public final class Steps {
                                     + ":\", so that namespace was not added.");
         } else {
             next.rules = plan.rules();
-            next.end(DONE + wordsOf(plan) + ".");
+            next.end(DONE + describe(plan) + ".");
         }
     }
 
-    static String wordsOf(Planning.Plan plan) {
+    static String describe(Planning.Plan plan) {
         return plan.changes().stream().map(Planning.Change::toString).collect(Collectors.joining(", "));
     }
 }

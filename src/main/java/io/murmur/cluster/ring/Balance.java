@@ -17,13 +17,13 @@ final class Balance {
     interface Move {
         /// Makes the move, or only determines its cost.
         ///
-        /// @param really whether to make the move
+        /// @param apply whether to make the move
         /// @return the cost, which is 0 or 1, or [#IMPOSSIBLE]
-        int attempt(int from, int to, boolean really);
+        int attempt(int from, int to, boolean apply);
     }
 
     /// Moves units until no load is above its quota, or until no chain of moves can reduce such a load.
-    static void settle(int[] load, int[] quota, Move move) {
+    static void rebalance(int[] load, int[] quota, Move move) {
         boolean moved = true;
         while (moved) {
             moved = false;

@@ -29,7 +29,7 @@ public final class ClusterState {
     public static final long UNKNOWN = 0;
 
     /// The state of a node from which no heartbeat has ever arrived.
-    public static final Member STRANGER = new Member(UNKNOWN, SILENT, false);
+    public static final Member UNKNOWN_MEMBER = new Member(UNKNOWN, SILENT, false);
 
     /// The known state of a node.
     ///
@@ -146,9 +146,9 @@ public final class ClusterState {
     /// Returns the epoch of a partition. Returns 0, which is never a valid epoch, if the partition does not exist.
     /// Messages from other nodes may contain any number.
     public long epochOf(int partition) {
-        boolean isThere =
+        boolean exists =
                 partition >= 0 && partition < partitionMap().partitions().count();
-        return isThere ? partitionMap().epochOf(partition) : 0;
+        return exists ? partitionMap().epochOf(partition) : 0;
     }
 
     /// Returns whether this node is a replica of the partition. If not, it can only serve as a fallback node.
@@ -165,7 +165,7 @@ public final class ClusterState {
     /// part in the partition's move, or is about to leave the cluster.
     public boolean mayStandIn(int partition) {
         return epochOf(partition) != 0
-                && !replicasOf(partition).names(self())
+                && !replicasOf(partition).involves(self())
                 && !partitions().isEmpty();
     }
 
@@ -206,12 +206,12 @@ public final class ClusterState {
         List<NodeId> replicas = replicasOf(partition).nodes();
         List<NodeId> fallbacks = new ArrayList<>(place.nodes());
         Collections.rotate(fallbacks, -1 - fallbacks.indexOf(replicas.getFirst()));
-        fallbacks.removeIf(replicasOf(partition)::names);
+        fallbacks.removeIf(replicasOf(partition)::involves);
         return fallbacks;
     }
 
     private Member memberOf(NodeId node) {
-        return members.getOrDefault(node, STRANGER);
+        return members.getOrDefault(node, UNKNOWN_MEMBER);
     }
 
     /// Returns whether a node is reachable. This node itself may also count as unreachable, for example after it

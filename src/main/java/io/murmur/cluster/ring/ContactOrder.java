@@ -36,9 +36,9 @@ public final class ContactOrder {
         this.second = new int[replicas.length];
         Arrays.fill(first, NONE);
         Arrays.fill(second, NONE);
-        deal(NONE, first);
+        distribute(NONE, first);
         for (int node = 0; node < nodes.size(); node++) {
-            deal(node, second);
+            distribute(node, second);
         }
     }
 
@@ -70,23 +70,23 @@ public final class ContactOrder {
         return List.copyOf(contacts);
     }
 
-    /// Distributes the partitions whose first replica is the node `lost` among their other replicas, and writes the
-    /// result to `chosen`. With `NONE`, it chooses the first replicas of all partitions.
-    private void deal(int lost, int[] chosen) {
+    /// Distributes the partitions whose first replica is the node `unreachable` among their other replicas, and writes
+    /// the result to `chosen`. With `NONE`, it chooses the first replicas of all partitions.
+    private void distribute(int unreachable, int[] chosen) {
         int[] partitions = IntStream.range(0, first.length)
-                .filter(partition -> first[partition] == lost)
+                .filter(partition -> first[partition] == unreachable)
                 .toArray();
-        int[][] stretches = stretches(partitions);
-        int[] left = shares(partitions.length, lost);
+        int[][] runLengths = runLengths(partitions);
+        int[] left = shares(partitions.length, unreachable);
         for (int i = 0; i < partitions.length; i++) {
             int partition = partitions[i];
-            int neighbour = firstBefore(partition, lost);
+            int neighbour = firstBefore(partition, unreachable);
             long highest = Long.MIN_VALUE;
             for (int node : replicas[partition]) {
-                long stretch = Math.min(left[node], stretches[i][node]);
+                long runLength = Math.min(left[node], runLengths[i][node]);
                 // If ranges are equally long, the node with the most partitions left to take wins.
-                long rank = node == neighbour && stretch > 0 ? Long.MAX_VALUE : stretch * first.length + left[node];
-                if (node != lost && rank > highest) {
+                long rank = node == neighbour && runLength > 0 ? Long.MAX_VALUE : runLength * first.length + left[node];
+                if (node != unreachable && rank > highest) {
                     highest = rank;
                     chosen[partition] = node;
                 }
@@ -97,32 +97,32 @@ public final class ContactOrder {
         }
     }
 
-    /// Returns the node to which clients of the preceding partition are sent while `lost` is unreachable.
-    private int firstBefore(int partition, int lost) {
+    /// Returns the node to which clients of the preceding partition are sent while `unreachable` is unreachable.
+    private int firstBefore(int partition, int unreachable) {
         if (partition == 0) {
             return NONE;
         }
-        return first[partition - 1] == lost ? second[partition - 1] : first[partition - 1];
+        return first[partition - 1] == unreachable ? second[partition - 1] : first[partition - 1];
     }
 
     /// Returns the run length for each of these partitions and each node. That is the number of consecutive
     /// partitions, starting with this one, of which the node is a replica.
-    private int[][] stretches(int[] partitions) {
-        int[][] stretches = new int[partitions.length][nodes.size()];
+    private int[][] runLengths(int[] partitions) {
+        int[][] runLengths = new int[partitions.length][nodes.size()];
         for (int i = partitions.length - 1; i >= 0; i--) {
             for (int node : replicas[partitions[i]]) {
-                stretches[i][node] = 1 + (i + 1 < partitions.length ? stretches[i + 1][node] : 0);
+                runLengths[i][node] = 1 + (i + 1 < partitions.length ? runLengths[i + 1][node] : 0);
             }
         }
-        return stretches;
+        return runLengths;
     }
 
-    private int[] shares(int partitions, int lost) {
+    private int[] shares(int partitions, int unreachable) {
         int[] shares = new int[nodes.size()];
-        int living = lost == NONE ? shares.length : shares.length - 1;
+        int living = unreachable == NONE ? shares.length : shares.length - 1;
         int given = 0;
         for (int node = 0; node < shares.length; node++) {
-            if (node != lost) {
+            if (node != unreachable) {
                 shares[node] = partitions / living + (given < partitions % living ? 1 : 0);
                 given++;
             }

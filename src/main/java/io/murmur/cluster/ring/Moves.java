@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Moves {
 
     /// The maximum number of partitions that move to one node at the same time.
-    public static final int AT_ONCE = 16;
+    public static final int CONCURRENT_MAX = 16;
 
     /// The work that a node has completed. Each map goes from a partition to the partition's epoch in which the
     /// work was done.
@@ -46,20 +46,20 @@ public final class Moves {
     /// @param mayBegin whether new moves may begin
     public List<PartitionMap.ReplicaSet> stepsOf(NodeId self, Done done, boolean mayBegin) {
         List<PartitionMap.ReplicaSet> sets = new ArrayList<>(map.replicaSets());
-        int room = mayBegin ? AT_ONCE : 0;
+        int freeSlots = mayBegin ? CONCURRENT_MAX : 0;
         for (int partition = 0; partition < sets.size(); partition++) {
             PartitionMap.ReplicaSet next = advanced(partition, self, done);
             sets.set(partition, next);
-            room -= self.equals(next.catchingUp()) ? 1 : 0;
+            freeSlots -= self.equals(next.catchingUp()) ? 1 : 0;
         }
         for (int partition = 0; partition < sets.size(); partition++) {
             PartitionMap.ReplicaSet before = map.replicaSets().get(partition);
             PartitionMap.ReplicaSet begun = before.move() == null ? begun(before, target.replicasOf(partition)) : null;
             if (begun != null && begun.move() == null) {
                 sets.set(partition, begun);
-            } else if (begun != null && room > 0 && self.equals(begun.catchingUp())) {
+            } else if (begun != null && freeSlots > 0 && self.equals(begun.catchingUp())) {
                 sets.set(partition, begun);
-                room--;
+                freeSlots--;
             }
         }
         return sets;

@@ -51,7 +51,7 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         }
 
         /// Returns whether a node is a replica, or takes part in the move.
-        public boolean names(NodeId node) {
+        public boolean involves(NodeId node) {
             return nodes.contains(node) || node.equals(joining()) || node.equals(leaving());
         }
 
@@ -141,8 +141,8 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
     }
 
     /// Returns whether a node is a replica of some partition, or takes part in a move.
-    public boolean names(NodeId node) {
-        return replicaSets.stream().anyMatch(entry -> entry.names(node));
+    public boolean involves(NodeId node) {
+        return replicaSets.stream().anyMatch(entry -> entry.involves(node));
     }
 
     /// Returns the binary form (`src/docs/formats.md`, "Partition map").

@@ -37,9 +37,9 @@ public final class Placement {
     }
 
     /// The tolerance for rounding errors in shares.
-    private static final double ERROR = 1e-6;
+    private static final double TOLERANCE = 1e-6;
 
-    private static final int HALVINGS = 100;
+    private static final int BISECTION_STEPS = 100;
     private static final int SOURCE = 0;
     private static final int SINK = 1;
 
@@ -123,7 +123,7 @@ public final class Placement {
     private double levelOf(double wanted, DoubleUnaryOperator held) {
         double low = 0;
         double high = partitions;
-        for (int i = 0; i < HALVINGS; i++) {
+        for (int i = 0; i < BISECTION_STEPS; i++) {
             double middle = (low + high) / 2;
             if (held.applyAsDouble(middle) >= wanted) {
                 high = middle;
@@ -140,7 +140,7 @@ public final class Placement {
         // A zone needs a vertex of its own only if it has more nodes than it may have replicas.
         int limited =
                 (int) zones.stream().filter(zone -> zone.size() > perZoneMax).count();
-        CheapestFlow flow = network(shares(), partitions * (1 + limited), partitions * (1 + limited + count));
+        MinCostFlow flow = network(shares(), partitions * (1 + limited), partitions * (1 + limited + count));
         int vertex = vertexOf(count);
         int[][] edges = new int[partitions][count];
         for (int partition = partitions - 1; partition >= 0; partition--) {
@@ -171,13 +171,13 @@ public final class Placement {
     }
 
     /// Returns a network in which every node takes its share rounded down before any node takes one more.
-    private CheapestFlow network(double[] shares, int moreVertices, int moreEdges) {
-        CheapestFlow flow = new CheapestFlow(vertexOf(shares.length) + moreVertices, 2 * shares.length + moreEdges);
+    private MinCostFlow network(double[] shares, int moreVertices, int moreEdges) {
+        MinCostFlow flow = new MinCostFlow(vertexOf(shares.length) + moreVertices, 2 * shares.length + moreEdges);
         for (int place = 0; place < shares.length; place++) {
-            int least = (int) (shares[place] + ERROR);
+            int least = (int) (shares[place] + TOLERANCE);
             flow.add(vertexOf(place), SINK, least, 0);
             // This costs more than any chain of copies, because a chain passes each node at most once.
-            flow.add(vertexOf(place), SINK, shares[place] - least > ERROR ? 1 : 0, shares.length + 1);
+            flow.add(vertexOf(place), SINK, shares[place] - least > TOLERANCE ? 1 : 0, shares.length + 1);
         }
         return flow;
     }
@@ -188,7 +188,7 @@ public final class Placement {
         double[] shares = Arrays.stream(loads)
                 .mapToDouble(load -> (double) load / replicas)
                 .toArray();
-        CheapestFlow flow = network(shares, partitions, partitions * (1 + replicas));
+        MinCostFlow flow = network(shares, partitions, partitions * (1 + replicas));
         int[][] edges = new int[partitions][replicas];
         for (int partition = partitions - 1; partition >= 0; partition--) {
             int own = vertexOf(members.size()) + partition;

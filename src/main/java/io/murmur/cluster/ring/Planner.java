@@ -29,7 +29,7 @@ public final class Planner {
         int[] load = new int[nodes.size()];
         int[] quota = quotas(load, partitions.count() * replicas);
         fill(owns, load, quota, nodes, replicas);
-        Balance.settle(load, quota, (from, to, really) -> moveReplica(owns, from, to, really));
+        Balance.rebalance(load, quota, (from, to, apply) -> moveReplica(owns, from, to, apply));
         return ordered(nodes, partitions, owns);
     }
 
@@ -92,11 +92,11 @@ public final class Planner {
         return XxHash64.hash(bytes, 0, bytes.length, partition);
     }
 
-    private static int moveReplica(boolean[][] owns, int from, int to, boolean really) {
+    private static int moveReplica(boolean[][] owns, int from, int to, boolean apply) {
         for (boolean[] row : owns) {
             if (row[from] && !row[to]) {
-                row[from] = !really;
-                row[to] = really;
+                row[from] = !apply;
+                row[to] = apply;
                 return 0;
             }
         }
@@ -111,10 +111,10 @@ public final class Planner {
             lists.add(list);
             firsts[nodes.indexOf(list.getFirst())]++;
         }
-        Balance.settle(
+        Balance.rebalance(
                 firsts,
                 quotas(firsts, owns.length),
-                (from, to, really) -> swapFirst(lists, nodes.get(from), nodes.get(to), really));
+                (from, to, apply) -> swapFirst(lists, nodes.get(from), nodes.get(to), apply));
         return new PartitionMap(
                 1,
                 partitions,
@@ -133,11 +133,11 @@ public final class Planner {
         return list;
     }
 
-    private static int swapFirst(List<List<NodeId>> lists, NodeId from, NodeId to, boolean really) {
+    private static int swapFirst(List<List<NodeId>> lists, NodeId from, NodeId to, boolean apply) {
         for (List<NodeId> list : lists) {
             int place = list.indexOf(to);
             if (place > 0 && list.getFirst().equals(from)) {
-                if (really) {
+                if (apply) {
                     list.set(place, from);
                     list.set(0, to);
                 }

@@ -60,10 +60,10 @@ public record Replicas(
             return old >= Quorums.majorityOf(voters.size());
         }
         int size = voters.size() + (joining == null ? 0 : 1) - (leaving == null ? 0 : 1);
-        return old + one(joining, counts) - one(leaving, counts) >= Quorums.majorityOf(size);
+        return old + countOf(joining, counts) - countOf(leaving, counts) >= Quorums.majorityOf(size);
     }
 
-    private static int one(@Nullable NodeId node, Predicate<NodeId> counts) {
+    private static int countOf(@Nullable NodeId node, Predicate<NodeId> counts) {
         return node != null && counts.test(node) ? 1 : 0;
     }
 }

@@ -29,23 +29,23 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
     private final Set<NodeId> asked = new TreeSet<>();
-    private final Set<NodeId> heard = new TreeSet<>();
+    private final Set<NodeId> responsive = new TreeSet<>();
     private final Observations seen = new Observations();
-    private @Nullable Question question;
+    private @Nullable AuditRequest request;
     private @Nullable NodeId leader;
-    private boolean isSecondLook;
+    private boolean isSecondRound;
     private boolean isDone;
 
     /// Creates an inquiry that has not begun yet.
     ///
     /// @param hasLog true for Raft and false for Paxos. Paxos replicas may differ until they have repaired each other
-    /// @param away the nodes that are not asked
+    /// @param skipped the nodes that are not asked
     public KeyInquiry(
             GroupId group,
             boolean hasLog,
             Key key,
             Collection<NodeId> members,
-            Set<NodeId> away,
+            Set<NodeId> skipped,
             Correlations correlations) {
         this.group = group;
         this.hasLog = hasLog;
@@ -53,9 +53,9 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
         this.correlations = correlations;
         for (NodeId member : members) {
             replicas.put(member, new Replica(State.SILENT, 0));
-            if (!away.contains(member)) {
+            if (!skipped.contains(member)) {
                 asked.add(member);
-                heard.add(member);
+                responsive.add(member);
             }
         }
     }
@@ -71,49 +71,49 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
 
     private void ask(long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
-        Question next = new Question(number, new AskHeld(number, List.of(key)), applied, hasLog, asked, heard);
-        question = next;
+        AuditRequest next = new AuditRequest(number, new AskHeld(number, List.of(key)), applied, hasLog, asked, responsive);
+        request = next;
         next.ask(now, out);
     }
 
     @Override
     public void answered(NodeId from, ToAuditor answer, Now now, Outputs<?> out) {
-        Question current = question;
+        AuditRequest current = request;
         if (current != null) {
             current.answered(from, answer, out);
-            goOn(current, now, out);
+            advance(current, now, out);
         }
     }
 
     @Override
     public void tick(Now now, Outputs<?> out) {
-        Question current = question;
+        AuditRequest current = request;
         if (current != null) {
             current.tick(now, out);
-            goOn(current, now, out);
+            advance(current, now, out);
         }
     }
 
-    private void goOn(Question current, Now now, Outputs<?> out) {
+    private void advance(AuditRequest current, Now now, Outputs<?> out) {
         if (!current.isOver()) {
             return;
         }
-        question = null;
-        NodeId named = current.leader();
-        leader = named == null ? leader : named;
+        request = null;
+        NodeId reportedLeader = current.leader();
+        leader = reportedLeader == null ? leader : reportedLeader;
         asked.forEach(node -> replicas.put(node, current.stateOf(node)));
         asked.retainAll(current.answers().keySet());
         long applied = 0;
         for (var one : current.answers().entrySet()) {
             if (one.getValue() instanceof Held held) {
-                seen.add(one.getKey(), held.standing().applied(), held.rows().getFirst());
-                applied = Math.max(applied, held.standing().applied());
+                seen.add(one.getKey(), held.status().applied(), held.rows().getFirst());
+                applied = Math.max(applied, held.status().applied());
             }
         }
-        if (isSecondLook || asked.isEmpty() || seen.isSame()) {
+        if (isSecondRound || asked.isEmpty() || seen.isSame()) {
             isDone = true;
         } else {
-            isSecondLook = true;
+            isSecondRound = true;
             ask(applied, now, out);
         }
     }

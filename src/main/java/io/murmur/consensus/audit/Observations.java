@@ -38,14 +38,14 @@ final class Observations {
 
     /// Returns whether the replicas of a Paxos register are keeping up with each other. They are if all of them have
     /// reported the same row at some time, or if the row has changed at every replica.
-    boolean isFollowing() {
+    boolean isKeepingUp() {
         return all.stream()
                         .anyMatch(
-                                one -> last.keySet().stream().allMatch(replica -> hasShown(replica, one.row()::isSame)))
-                || last.entrySet().stream().allMatch(one -> hasShown(one.getKey(), row -> !row.isSame(one.getValue())));
+                                one -> last.keySet().stream().allMatch(replica -> hasReported(replica, one.row()::isSame)))
+                || last.entrySet().stream().allMatch(one -> hasReported(one.getKey(), row -> !row.isSame(one.getValue())));
     }
 
-    private boolean hasShown(NodeId replica, Predicate<HeldRow> fits) {
+    private boolean hasReported(NodeId replica, Predicate<HeldRow> fits) {
         return all.stream().anyMatch(one -> one.replica().equals(replica) && fits.test(one.row()));
     }
 

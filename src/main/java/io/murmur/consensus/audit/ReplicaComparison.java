@@ -44,34 +44,34 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
 
     /// The maximum number of keys in one request.
-    private static final int ASKED_MAX = 100;
+    private static final int KEYS_PER_REQUEST_MAX = 100;
     /// The comparison ends after this number of differing keys, because further keys would add no information.
     private static final int DIFFERING_MAX = 32;
 
     /// The maximum number of times that a Paxos register is checked. The pause doubles with each check, up to two
     /// seconds.
-    private static final int LOOKS_MAX = 12;
+    private static final int CHECKS_MAX = 12;
 
     /// The kind of the last request.
     private enum Phase {
         PAGE,
-        FIRST_LOOK,
-        SECOND_LOOK
+        FIRST_CHECK,
+        SECOND_CHECK
     }
 
     private final GroupId group;
     private final boolean hasLog;
-    private final boolean reads;
+    private final boolean comparesRows;
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
     /// The replicas that still take part in the comparison.
-    private final SortedSet<NodeId> left = new TreeSet<>();
-    private final int leftMin;
-    private final Set<NodeId> heard = new TreeSet<>();
+    private final SortedSet<NodeId> remaining = new TreeSet<>();
+    private final int remainingMin;
+    private final Set<NodeId> responsive = new TreeSet<>();
     private final SortedMap<Key, DifferingKey> differing = new TreeMap<>();
     private Phase phase = Phase.PAGE;
-    private @Nullable Question question;
-    private int looks;
+    private @Nullable AuditRequest request;
+    private int checks;
 
     /// The time of the next check of Paxos registers, or null if the comparison is not pausing.
     private @Nullable Long pausedUntilNanos;
@@ -86,93 +86,93 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     /// For each key of the current page, the digests from the replicas that have the key.
     private NavigableMap<Key, List<RowDigest>> page = new TreeMap<>();
     /// The keys of the current page whose digests have differed, and that are not yet explained.
-    private NavigableMap<Key, Observations> doubtful = new TreeMap<>();
+    private NavigableMap<Key, Observations> suspects = new TreeMap<>();
 
     /// Creates a comparison that has not begun yet.
     ///
     /// @param hasLog true for Raft and false for Paxos
-    /// @param reads true to compare the rows, false to compare only the positions in the log
-    /// @param away the nodes that are not asked
+    /// @param comparesRows true to compare the rows, false to compare only the positions in the log
+    /// @param skipped the nodes that are not asked
     public ReplicaComparison(
             GroupId group,
             boolean hasLog,
             Collection<NodeId> members,
-            boolean reads,
-            Set<NodeId> away,
+            boolean comparesRows,
+            Set<NodeId> skipped,
             Correlations correlations) {
         this.group = group;
         this.hasLog = hasLog;
-        this.reads = reads;
+        this.comparesRows = comparesRows;
         this.correlations = correlations;
-        this.leftMin = Math.min(2, members.size());
+        this.remainingMin = Math.min(2, members.size());
         for (NodeId member : members) {
             replicas.put(member, new Replica(State.SILENT, 0));
-            if (!away.contains(member)) {
-                left.add(member);
-                heard.add(member);
+            if (!skipped.contains(member)) {
+                remaining.add(member);
+                responsive.add(member);
             }
         }
     }
 
     @Override
     public void begin(Now now, Outputs<?> out) {
-        if (left.size() < leftMin) {
+        if (remaining.size() < remainingMin) {
             isDone = true;
-        } else if (reads) {
+        } else if (comparesRows) {
             askForPage(now, out);
         } else {
-            look(Phase.FIRST_LOOK, 0, now, out);
+            checkSuspects(Phase.FIRST_CHECK, 0, now, out);
         }
     }
 
     private void askForPage(Now now, Outputs<?> out) {
         long number = correlations.next();
-        ask(Phase.PAGE, new Question(number, new AskDigests(number, after), 0, hasLog, left, heard), now, out);
+        ask(Phase.PAGE, new AuditRequest(number, new AskDigests(number, after), 0, hasLog, remaining, responsive), now, out);
     }
 
     /// Requests the rows of the keys whose digests have differed.
-    private void look(Phase next, long applied, Now now, Outputs<?> out) {
+    private void checkSuspects(Phase next, long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
-        List<Key> keys = List.copyOf(doubtful.keySet());
-        ask(next, new Question(number, new AskHeld(number, keys), applied, hasLog, left, heard), now, out);
+        List<Key> keys = List.copyOf(suspects.keySet());
+        ask(next, new AuditRequest(number, new AskHeld(number, keys), applied, hasLog, remaining, responsive), now, out);
     }
 
-    private void ask(Phase next, Question asked, Now now, Outputs<?> out) {
+    private void ask(Phase next, AuditRequest asked, Now now, Outputs<?> out) {
         phase = next;
-        question = asked;
+        request = asked;
         asked.ask(now, out);
     }
 
     @Override
     public void answered(NodeId from, ToAuditor answer, Now now, Outputs<?> out) {
-        Question asked = question;
+        AuditRequest asked = request;
         if (asked != null) {
             asked.answered(from, answer, out);
-            goOn(asked, now, out);
+            advance(asked, now, out);
         }
     }
 
     @Override
     public void tick(Now now, Outputs<?> out) {
-        Question asked = question;
+        AuditRequest asked = request;
         if (asked != null) {
             asked.tick(now, out);
-            goOn(asked, now, out);
+            advance(asked, now, out);
         } else if (pausedUntilNanos != null && now.hasReached(pausedUntilNanos)) {
             pausedUntilNanos = null;
-            look(Phase.SECOND_LOOK, 0, now, out);
+            checkSuspects(Phase.SECOND_CHECK, 0, now, out);
         }
     }
 
-    private void goOn(Question asked, Now now, Outputs<?> out) {
+    private void advance(AuditRequest asked, Now now, Outputs<?> out) {
         if (!asked.isOver()) {
             return;
         }
-        question = null;
-        left.forEach(node -> replicas.put(node, asked.stateOf(node)));
-        heard.removeIf(node -> stateOf(node) == State.SILENT);
-        left.retainAll(asked.answers().keySet());
-        if (left.size() < leftMin) {
+        request = null;
+        remaining.forEach(node -> replicas.put(node, asked.stateOf(node)));
+        responsive.removeIf(node -> stateOf(node) == State.SILENT);
+        remaining.retainAll(asked.answers().keySet());
+        if (remaining.size() < remainingMin) {
             isDone = true;
             return;
         }
@@ -180,7 +180,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         SortedMap<NodeId, Held> held = new TreeMap<>();
         long applied = 0;
         for (var one : asked.answers().entrySet()) {
-            applied = Math.max(applied, one.getValue().standing().applied());
+            applied = Math.max(applied, one.getValue().status().applied());
             switch (one.getValue()) {
                 case Digests digests -> pages.add(digests);
                 case Held shown -> held.put(one.getKey(), shown);
@@ -189,19 +189,19 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         boolean isSettled;
         if (phase == Phase.PAGE) {
             compare(pages);
-            looks = 0;
-            isSettled = doubtful.isEmpty();
+            checks = 0;
+            isSettled = suspects.isEmpty();
         } else {
-            looks++;
-            judge(held);
-            isSettled = hasLog ? phase == Phase.SECOND_LOOK || (reads && doubtful.isEmpty()) : doubtful.isEmpty();
+            checks++;
+            classify(held);
+            isSettled = hasLog ? phase == Phase.SECOND_CHECK || (comparesRows && suspects.isEmpty()) : suspects.isEmpty();
         }
         if (isSettled) {
             endPage(now, out);
         } else if (!hasLog && phase != Phase.PAGE) {
-            pausedUntilNanos = now.nanosAfterMillis(1L << looks);
+            pausedUntilNanos = now.nanosAfterMillis(1L << checks);
         } else {
-            look(phase == Phase.PAGE ? Phase.FIRST_LOOK : Phase.SECOND_LOOK, applied, now, out);
+            checkSuspects(phase == Phase.PAGE ? Phase.FIRST_CHECK : Phase.SECOND_CHECK, applied, now, out);
         }
     }
 
@@ -212,7 +212,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     /// Finds the keys whose digests differ, up to the last key that the pages of all replicas cover.
     private void compare(List<Digests> pages) {
         page = new TreeMap<>();
-        doubtful = new TreeMap<>();
+        suspects = new TreeMap<>();
         upTo = null;
         for (Digests one : pages) {
             one.rows()
@@ -222,49 +222,49 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         for (Digests one : pages) {
             Key last = one.upTo();
             if (last != null) {
-                cutBehind(last);
+                endPageAt(last);
             }
         }
         page.forEach((key, shown) -> {
             if (shown.size() < pages.size() || !shown.stream().allMatch(shown.getFirst()::equals)) {
-                doubtful.put(key, new Observations());
+                suspects.put(key, new Observations());
             }
         });
-        if (doubtful.size() > ASKED_MAX) {
-            cutBehind(doubtful.keySet().stream().skip(ASKED_MAX - 1).findFirst().orElseThrow());
+        if (suspects.size() > KEYS_PER_REQUEST_MAX) {
+            endPageAt(suspects.keySet().stream().skip(KEYS_PER_REQUEST_MAX - 1).findFirst().orElseThrow());
         }
     }
 
     /// Ends the current page at `last`, and leaves the later keys to the next page.
-    private void cutBehind(Key last) {
+    private void endPageAt(Key last) {
         if (upTo == null || last.compareTo(upTo) < 0) {
             upTo = last;
             page = page.headMap(last, true);
-            doubtful = new TreeMap<>(doubtful.headMap(last, true));
+            suspects = new TreeMap<>(suspects.headMap(last, true));
         }
     }
 
     /// Classifies each suspect key as equal or differing. Keys that are still unclear remain for the next check.
-    private void judge(SortedMap<NodeId, Held> held) {
-        int shown = doubtful.size();
+    private void classify(SortedMap<NodeId, Held> held) {
+        int shown = suspects.size();
         for (Held one : held.values()) {
             shown = Math.min(shown, one.rows().size());
         }
-        if (shown < doubtful.size()) {
-            cutBehind(List.copyOf(doubtful.keySet()).get(Math.max(0, shown - 1)));
+        if (shown < suspects.size()) {
+            endPageAt(List.copyOf(suspects.keySet()).get(Math.max(0, shown - 1)));
         }
         int place = 0;
-        for (Iterator<Map.Entry<Key, Observations>> keys = doubtful.entrySet().iterator(); keys.hasNext(); place++) {
+        for (Iterator<Map.Entry<Key, Observations>> keys = suspects.entrySet().iterator(); keys.hasNext(); place++) {
             Map.Entry<Key, Observations> one = keys.next();
             Observations seen = one.getValue();
             for (var answer : held.entrySet()) {
-                Held said = answer.getValue();
-                seen.add(answer.getKey(), said.standing().applied(), said.rows().get(place));
+                Held reply = answer.getValue();
+                seen.add(answer.getKey(), reply.status().applied(), reply.rows().get(place));
             }
-            if (hasLog ? seen.isContradictory() : looks >= LOOKS_MAX && !seen.isFollowing()) {
+            if (hasLog ? seen.isContradictory() : checks >= CHECKS_MAX && !seen.isKeepingUp()) {
                 differing.put(one.getKey(), new DifferingKey(one.getKey(), seen.last()));
                 keys.remove();
-            } else if (hasLog ? seen.isSame() : seen.isFollowing()) {
+            } else if (hasLog ? seen.isSame() : seen.isKeepingUp()) {
                 keys.remove();
             }
         }
@@ -273,7 +273,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private void endPage(Now now, Outputs<?> out) {
         rows += page.size();
         after = upTo;
-        isDone = !reads || after == null || differing.size() >= DIFFERING_MAX;
+        isDone = !comparesRows || after == null || differing.size() >= DIFFERING_MAX;
         if (!isDone) {
             askForPage(now, out);
         }

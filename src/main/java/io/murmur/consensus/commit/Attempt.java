@@ -12,7 +12,7 @@ import io.murmur.engine.CommandDefect;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.HiddenKeys;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /// groups one after the other, and each group may wait.
 final class Attempt {
 
-    private static final Reply NO_ROOM = new Reply.Failure(
+    private static final Reply DISK_FULL = new Reply.Failure(
             "DISKFULL", "this node cannot store the decision of a two-phase commit; not executed. Use another node");
 
     /// The outcome that this coordinator has chosen. The home group may still overrule it.
@@ -57,7 +57,7 @@ final class Attempt {
     }
 
     private final ClientTransaction request;
-    private final Supplies supplies;
+    private final CommitDependencies dependencies;
     private final CrossGroup operation;
     private final TransactionHeader header;
     private final @Nullable Split split;
@@ -77,18 +77,18 @@ final class Attempt {
     /// @param isInOrder whether the groups are asked for their locks one after the other
     Attempt(ClientTransaction request, List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
         this.request = request;
-        this.supplies = request.supplies;
+        this.dependencies = request.dependencies;
         this.operation = request.operation();
-        this.header = supplies.headers().apply(operation.protocol(), groups);
+        this.header = dependencies.headers().apply(operation.protocol(), groups);
         this.split = split;
         this.isInOrder = isInOrder;
         this.isTimed = request.hasTransactionTime(header.home())
-                && supplies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME);
-        this.rows = new RemoteRows(operation, header.home(), supplies.host()::runningNanos, supplies.runMillisMax());
+                && dependencies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME);
+        this.rows = new RemoteRows(operation, header.home(), dependencies.host()::runningNanos, dependencies.runMillisMax());
     }
 
     void begin() {
-        supplies.recovery().begun(header.id());
+        dependencies.recovery().begun(header.id());
         if (split == null) {
             lock();
         } else {
@@ -127,7 +127,7 @@ final class Attempt {
             release();
             request.retryAfterDeadline(header.groups(), parts);
         } else {
-            ask(
+            runRound(
                     waiting,
                     Stage.PREPARE,
                     group -> new TransactionStep.PrepareAt(
@@ -148,7 +148,7 @@ final class Attempt {
     private void acquire(int from, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
         int count = header.groups().size();
         int to = isInOrder ? from + 1 : count;
-        ask(
+        runRound(
                 header.groups().subList(from, to),
                 stage,
                 steps,
@@ -156,7 +156,7 @@ final class Attempt {
     }
 
     /// Runs one round. Continues with `then` if all groups agree, and otherwise aborts the attempt.
-    private void ask(List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
+    private void runRound(List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
         Invariant.check(intent == Intent.NONE, "no round may follow the decision of an attempt");
         request.send(groups, stage, steps, round -> {
             votes.putAll(round.votes());
@@ -172,7 +172,7 @@ final class Attempt {
     }
 
     private static boolean agrees(Rounds.Vote vote) {
-        return vote.reply() instanceof Reply.Listing
+        return vote.reply() instanceof Reply.Array
                 || vote.reply() instanceof Reply.Bulk
                 || vote.is(TransactionStep.PREPARED);
     }
@@ -210,14 +210,14 @@ final class Attempt {
 
     private Workspace open() {
         rows.beginRun();
-        Surroundings surroundings = supplies.host().surroundingsOf(header.home());
-        return new Workspace(rows, rows.wallMillis(), surroundings, supplies.random(), supplies.changeBytesMax());
+        CommandEnvironment surroundings = dependencies.host().surroundingsOf(header.home());
+        return new Workspace(rows, rows.wallMillis(), surroundings, dependencies.random(), dependencies.changeBytesMax());
     }
 
     private Reply execute(Workspace keys) {
         return operation.isExec()
-                ? supplies.engine().runAll(operation.commands(), keys, request.client)
-                : supplies.engine().runKnown(operation.commands().getFirst(), keys, request.client);
+                ? dependencies.engine().runAll(operation.commands(), keys, request.client)
+                : dependencies.engine().runKnown(operation.commands().getFirst(), keys, request.client);
     }
 
     /// Runs the commands with the rows that the given groups have just sent.
@@ -225,7 +225,7 @@ final class Attempt {
         senders.forEach(group -> rows.add(group, LockedRows.of((Reply.Bulk) replyOf(group))));
         if (isTimed && operation.watched().stream().anyMatch(watched -> rows.isDue(watched.key()))) {
             release();
-            request.answer(CommitMeter.Event.DISCARDED, Replies.NO_LISTING);
+            request.answer(CommitMeter.Event.DISCARDED, Replies.NULL_ARRAY);
             return;
         }
         try {
@@ -248,10 +248,10 @@ final class Attempt {
             TransactionStep fetch = rows.fetchOf(header.id(), missing.key());
             List<GroupId> group = List.of(rows.groupOf(missing.key()));
             request.timeline().add(Stage.COORDINATOR);
-            ask(group, Stage.READ, _ -> fetch, () -> runWith(group));
+            runRound(group, Stage.READ, _ -> fetch, () -> runWith(group));
             return;
         }
-        keys.requireRoom(Replies.weightOf(reply));
+        keys.checkChangeLimit(Replies.weightOf(reply));
         Blocked blocked = keys.takeBlocked();
         request.timeline().add(Stage.COORDINATOR);
         if (blocked != null && request.mayBlock()) {
@@ -261,7 +261,7 @@ final class Attempt {
         }
         Function<GroupId, StagedChanges> changes = rows.divide(keys);
         // Groups without changes vote too. Their votes prove that no lock was lost while the commands ran.
-        ask(
+        runRound(
                 header.groups(),
                 Stage.PREPARE,
                 group -> new TransactionStep.Stage(
@@ -285,8 +285,8 @@ final class Attempt {
             return;
         }
         release();
-        if (round.any(vote -> vote.is(Replies.NO_LISTING))) {
-            request.answer(CommitMeter.Event.DISCARDED, Replies.NO_LISTING);
+        if (round.any(vote -> vote.is(Replies.NULL_ARRAY))) {
+            request.answer(CommitMeter.Event.DISCARDED, Replies.NULL_ARRAY);
         } else if (round.all(vote -> agrees(vote) || vote.is(TransactionStep.CONFLICT))) {
             request.retry(header.groups(), split);
         } else if (round.any(vote -> vote.is(TransactionStep.FLUSHING))) {
@@ -311,8 +311,8 @@ final class Attempt {
                         || one.getValue().isUnknown())
                 .map(Map.Entry::getKey)
                 .toList();
-        supplies.termination().release(header.id(), holders);
-        supplies.recovery().ended(header.id(), false);
+        dependencies.termination().release(header.id(), holders);
+        dependencies.recovery().ended(header.id(), false);
     }
 
     /// Commits the transaction after all groups have prepared it.
@@ -320,11 +320,11 @@ final class Attempt {
         Invariant.check(votes.size() == header.groups().size(), "all participants must vote before a commit");
         if (!header.isTwoPhase()) {
             commitAtHome(reply);
-        } else if (!supplies.host().mayLog()) {
-            abortAtHome(() -> request.answer(CommitMeter.Event.FAILED, NO_ROOM));
-        } else if (supplies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
+        } else if (!dependencies.host().mayLog()) {
+            abortAtHome(() -> request.answer(CommitMeter.Event.FAILED, DISK_FULL));
+        } else if (dependencies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
             choose(Intent.COMMIT);
-            supplies.decisions().get().commit(header, supplies.host(), () -> commitLogged(reply), request::giveUp);
+            dependencies.decisions().get().commit(header, dependencies.host(), () -> commitLogged(reply), request::giveUp);
         } else {
             commitLogged(reply);
         }
@@ -336,7 +336,7 @@ final class Attempt {
     private void abortAtHome(Runnable ifAborted) {
         BiConsumer<Resolution, Rounds.Round> decided = (resolution, _) -> {
             if (resolution == Resolution.ABORTED
-                    || (resolution == Resolution.ENDED && !supplies.safeguards().has(Safeguard.PROVE_ABORT))) {
+                    || (resolution == Resolution.ENDED && !dependencies.safeguards().has(Safeguard.PROVE_ABORT))) {
                 ifAborted.run();
             } else {
                 request.giveUp();
@@ -348,11 +348,11 @@ final class Attempt {
     /// Continues a two-phase commit after the decision has reached this node's disk.
     private void commitLogged(Reply reply) {
         Invariant.check(
-                supplies.decisions().get().isCommitted(header.id())
-                        || !supplies.safeguards().has(Safeguard.DECISION_IS_SYNCED),
+                dependencies.decisions().get().isCommitted(header.id())
+                        || !dependencies.safeguards().has(Safeguard.DECISION_IS_SYNCED),
                 "a two-phase commit must be logged before it is announced");
         request.timeline().add(Stage.DECIDE);
-        endAtHome(true, (_, round) -> request.timeline().add(Stage.COMMIT, round), round -> answerLate(reply, round));
+        endAtHome(true, (_, round) -> request.timeline().add(Stage.COMMIT, round), round -> answerAfterCommit(reply, round));
         if (!operation.awaitsCommit()) {
             request.answer(CommitMeter.Event.COMMITTED, reply);
         }
@@ -375,10 +375,10 @@ final class Attempt {
                 case UNDECIDED -> request.giveUp();
             }
         };
-        endAtHome(true, decided, round -> committed.forEach(same -> answerLate(same, round)));
+        endAtHome(true, decided, round -> committed.forEach(committedReply -> answerAfterCommit(committedReply, round)));
     }
 
-    private void answerLate(Reply reply, Rounds.Round round) {
+    private void answerAfterCommit(Reply reply, Rounds.Round round) {
         if (operation.awaitsCommit()) {
             request.timeline().add(Stage.COMMIT, round);
             request.answer(CommitMeter.Event.COMMITTED, reply);
@@ -388,7 +388,7 @@ final class Attempt {
     private void endAtHome(
             boolean commits, BiConsumer<Resolution, Rounds.Round> decided, Consumer<Rounds.Round> finished) {
         choose(commits ? Intent.COMMIT : Intent.ABORT);
-        supplies.termination().decide(header, commits, new Termination.Listener() {
+        dependencies.termination().decide(header, commits, new Termination.Listener() {
             @Override
             public void decided(Resolution resolution, Rounds.Round round) {
                 decided.accept(resolution, round);
@@ -396,7 +396,7 @@ final class Attempt {
 
             @Override
             public void finished(boolean isComplete, Rounds.Round round) {
-                supplies.recovery().ended(header.id(), isComplete);
+                dependencies.recovery().ended(header.id(), isComplete);
                 finished.accept(round);
             }
         });

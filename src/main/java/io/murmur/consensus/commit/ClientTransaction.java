@@ -46,19 +46,19 @@ final class ClientTransaction {
     /// The maximum total size of the replies in one attempt. It equals the limit for the reply of a single group.
     private static final long REPLY_BYTES_MAX = 29 << 20;
 
-    private static final Reply UNANSWERED =
+    private static final Reply TIMED_OUT =
             new Reply.Failure("TRYAGAIN", "a leader has not replied in time; not executed");
     private static final Reply CONTENDED =
             new Reply.Failure("TRYAGAIN", "other transactions kept the keys locked for too long; not executed");
 
-    final Supplies supplies;
+    final CommitDependencies dependencies;
     final Client client;
     private final GroupRequest call;
     private final int timeoutMillis;
     private final long beganNanos;
     private CrossGroup operation;
     private Timeline timeline;
-    private long untilNanos;
+    private long deadlineNanos;
     /// The total size of the replies that the current attempt has received.
     private long replyBytes;
 
@@ -67,14 +67,14 @@ final class ClientTransaction {
     /// Whether a key expired between the prepare steps of an earlier attempt.
     private boolean hasMissedDeadline;
 
-    ClientTransaction(GroupRequest call, CrossGroup operation, int timeoutMillis, Supplies supplies) {
-        this.supplies = supplies;
+    ClientTransaction(GroupRequest call, CrossGroup operation, int timeoutMillis, CommitDependencies dependencies) {
+        this.dependencies = dependencies;
         this.client = call.client();
         this.call = call;
         this.operation = operation;
         this.timeoutMillis = timeoutMillis;
-        this.beganNanos = supplies.host().now().nanos();
-        this.timeline = new Timeline(supplies.self(), supplies.host());
+        this.beganNanos = dependencies.host().now().nanos();
+        this.timeline = new Timeline(dependencies.self(), dependencies.host());
     }
 
     CrossGroup operation() {
@@ -90,7 +90,7 @@ final class ClientTransaction {
     }
 
     void begin() {
-        untilNanos = supplies.host().now().nanosAfterMillis(timeoutMillis);
+        deadlineNanos = dependencies.host().now().nanosAfterMillis(timeoutMillis);
         List<GroupId> groups = operation.groups();
         Split split = Split.of(operation, groups.getFirst());
         if (split != null && operation.isRead() && hasTransactionTime(groups.getFirst())) {
@@ -103,7 +103,7 @@ final class ClientTransaction {
     /// Returns whether the groups can share one transaction time. It is false during a rolling upgrade, while some
     /// leaders may support only the steps without a time.
     boolean hasTransactionTime(GroupId group) {
-        return supplies.host().surroundingsOf(group).hasTransactionTime();
+        return dependencies.host().surroundingsOf(group).hasTransactionTime();
     }
 
     private void attempt(List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
@@ -118,15 +118,15 @@ final class ClientTransaction {
             Stage stage,
             Function<GroupId, GroupOperation> steps,
             Consumer<Rounds.Round> then) {
-        long leftMillis = (untilNanos - supplies.host().now().nanos()) / NANOS_PER_MILLI;
-        supplies.rounds()
-                .send(groups, steps, client, (int) Math.max(leftMillis, ROUND_MILLIS_MIN), this::hasRoomFor, round -> {
+        long leftMillis = (deadlineNanos - dependencies.host().now().nanos()) / NANOS_PER_MILLI;
+        dependencies.rounds()
+                .send(groups, steps, client, (int) Math.max(leftMillis, ROUND_MILLIS_MIN), this::countReplyBytes, round -> {
                     timeline.add(stage, round);
                     then.accept(round);
                 });
     }
 
-    private boolean hasRoomFor(long bytes) {
+    private boolean countReplyBytes(long bytes) {
         replyBytes += bytes;
         return replyBytes <= REPLY_BYTES_MAX;
     }
@@ -140,7 +140,7 @@ final class ClientTransaction {
                 Stage.READ,
                 group -> new TransactionStep.Observe(Objects.requireNonNull(keys.get(group))),
                 round -> {
-                    if (!round.all(vote -> vote.reply() instanceof Reply.Listing)) {
+                    if (!round.all(vote -> vote.reply() instanceof Reply.Array)) {
                         fail(round);
                         return;
                     }
@@ -148,7 +148,7 @@ final class ClientTransaction {
                             .mapToLong(group -> Moment.of(round.replyOf(group)).wallMillis())
                             .max()
                             .orElseThrow();
-                    long chosen = supplies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME)
+                    long chosen = dependencies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME)
                             ? millis
                             : TransactionStep.UNTIMED;
                     read(
@@ -161,10 +161,10 @@ final class ClientTransaction {
 
     private void read(List<GroupId> groups, Split split, Function<GroupId, GroupOperation> checked) {
         send(groups, Stage.READ, checked, round -> {
-            if (round.all(vote -> vote.reply() instanceof Reply.Listing)) {
+            if (round.all(vote -> vote.reply() instanceof Reply.Array)) {
                 answer(CommitMeter.Event.READ, split.merge(round::replyOf));
-            } else if (round.any(vote -> vote.is(Replies.NO_LISTING))) {
-                supplies.counts().count(CommitMeter.Event.RETRIED);
+            } else if (round.any(vote -> vote.is(Replies.NULL_ARRAY))) {
+                dependencies.counts().count(CommitMeter.Event.RETRIED);
                 attempt(groups, split, false);
             } else {
                 fail(round);
@@ -180,10 +180,10 @@ final class ClientTransaction {
 
     /// Retries after an attempt has conflicted with another transaction. The next attempt waits for its locks.
     void retry(List<GroupId> groups, @Nullable Split split) {
-        if (supplies.host().now().hasReached(untilNanos)) {
+        if (dependencies.host().now().hasReached(deadlineNanos)) {
             answer(CommitMeter.Event.FAILED, CONTENDED);
         } else {
-            supplies.counts().count(CommitMeter.Event.RETRIED);
+            dependencies.counts().count(CommitMeter.Event.RETRIED);
             attempt(groups, split, true);
         }
     }
@@ -191,7 +191,7 @@ final class ClientTransaction {
     /// Returns the deadline for [TransactionStep.Prepare]. After a missed deadline it is practically infinite, so
     /// that every group with an expiring key waits for the time of the transaction.
     long deadlineMillis() {
-        return hasMissedDeadline ? Item.NEVER - 1 : supplies.host().now().wallMillis() + DEADLINE_MILLIS;
+        return hasMissedDeadline ? Item.NEVER - 1 : dependencies.host().now().wallMillis() + DEADLINE_MILLIS;
     }
 
     void retryAfterDeadline(List<GroupId> groups, Split split) {
@@ -202,9 +202,9 @@ final class ClientTransaction {
     /// Waits until a key of a blocking command has a different value than it had in the last attempt.
     void await(Blocked blocked, StoredKeys seen) {
         operation = operation.with(blocked.again());
-        long waitedMillis = (supplies.host().now().nanos() - beganNanos) / NANOS_PER_MILLI;
+        long waitedMillis = (dependencies.host().now().nanos() - beganNanos) / NANOS_PER_MILLI;
         if (blocked.timeoutMillis() > 0 && waitedMillis >= blocked.timeoutMillis()) {
-            answer(CommitMeter.Event.READ, Replies.NO_LISTING);
+            answer(CommitMeter.Event.READ, Replies.NULL_ARRAY);
             return;
         }
         SortedMap<GroupId, Map<Key, @Nullable Item>> items = new TreeMap<>();
@@ -214,13 +214,13 @@ final class ClientTransaction {
         }
         long leftMillis = blocked.timeoutMillis() == 0 ? 0 : blocked.timeoutMillis() - waitedMillis;
         Set<GroupId> waiting = new TreeSet<>(items.keySet());
-        items.forEach((group, own) -> supplies.rounds()
+        items.forEach((group, own) -> dependencies.rounds()
                 .await(
                         group,
                         AwaitCommand.of(own, leftMillis),
                         client,
                         timeoutMillis,
-                        () -> !waiting.isEmpty() && supplies.host().isClientWaiting(call.id()),
+                        () -> !waiting.isEmpty() && dependencies.host().isClientWaiting(call.id()),
                         vote -> {
                             if (!waiting.isEmpty()) {
                                 waiting.clear();
@@ -230,9 +230,9 @@ final class ClientTransaction {
     }
 
     private void woken(Rounds.Vote vote) {
-        timeline = new Timeline(supplies.self(), supplies.host());
-        if (vote.is(Replies.NO_LISTING) || !supplies.host().isClientWaiting(call.id())) {
-            answer(CommitMeter.Event.READ, Replies.NO_LISTING);
+        timeline = new Timeline(dependencies.self(), dependencies.host());
+        if (vote.is(Replies.NULL_ARRAY) || !dependencies.host().isClientWaiting(call.id())) {
+            answer(CommitMeter.Event.READ, Replies.NULL_ARRAY);
         } else {
             begin();
         }
@@ -241,8 +241,8 @@ final class ClientTransaction {
     void answer(CommitMeter.Event event, Reply reply) {
         if (!isAnswered) {
             isAnswered = true;
-            supplies.counts().count(event);
-            supplies.host().answer(call.id(), reply, timeline.served());
+            dependencies.counts().count(event);
+            dependencies.host().answer(call.id(), reply, timeline.served());
         }
     }
 
@@ -254,14 +254,14 @@ final class ClientTransaction {
                 return;
             }
         }
-        answer(CommitMeter.Event.FAILED, UNANSWERED);
+        answer(CommitMeter.Event.FAILED, TIMED_OUT);
     }
 
     /// Reports to the client that the outcome is unknown. No reply is sent afterwards.
     void giveUp() {
         Invariant.check(!isAnswered, "a request must end only once");
         isAnswered = true;
-        supplies.counts().count(CommitMeter.Event.FAILED);
-        supplies.host().giveUp(call.id(), true);
+        dependencies.counts().count(CommitMeter.Event.FAILED);
+        dependencies.host().giveUp(call.id(), true);
     }
 }

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 public final class Coordinator {
 
     private final Caller self;
-    private final Supplies supplies;
+    private final CommitDependencies dependencies;
     private Decisions decisions;
     private long lastNumber;
 
@@ -48,7 +48,7 @@ public final class Coordinator {
         Safeguards safeguards = limits.safeguards();
         Rounds rounds = new Rounds(host);
         Termination termination = new Termination(host, rounds, safeguards);
-        this.supplies = new Supplies(
+        this.dependencies = new CommitDependencies(
                 self.node(),
                 host,
                 rounds,
@@ -65,7 +65,7 @@ public final class Coordinator {
     }
 
     private TransactionHeader nextHeader(CommitProtocol protocol, List<GroupId> groups) {
-        long lineage = protocol == CommitProtocol.TWO_PHASE ? decisions.lineage(supplies.random()) : 0;
+        long lineage = protocol == CommitProtocol.TWO_PHASE ? decisions.lineage(dependencies.random()) : 0;
         return new TransactionHeader(
                 new TransactionId(self.node(), lineage, self.start(), ++lastNumber), protocol, groups);
     }
@@ -77,51 +77,51 @@ public final class Coordinator {
     /// Switches to the decisions of new, empty files, which have replaced this node's corrupt files. The open commits
     /// are logged again in the new files.
     public void continueWith(Decisions blank) {
-        blank.takeOver(decisions, supplies.host());
+        blank.takeOver(decisions, dependencies.host());
         decisions = blank;
     }
 
     /// Begins a client's request. Its outcome is reported to the [CoordinatorHost].
     public void submit(GroupRequest call, CrossGroup operation, int timeoutMillis) {
-        new ClientTransaction(call, operation, timeoutMillis, supplies).begin();
+        new ClientTransaction(call, operation, timeoutMillis, dependencies).begin();
     }
 
     /// Returns whether the request with this id comes from a coordinator rather than from a client.
-    public static boolean hasSent(long id) {
+    public static boolean isOwnRequest(long id) {
         return Rounds.isOwn(id);
     }
 
     /// Handles the reply to a [CoordinatorHost#call].
     public void answered(long id, Reply reply, Served served) {
-        supplies.rounds().ended(id, new Rounds.Vote(reply, true, served));
+        dependencies.rounds().ended(id, new Rounds.Vote(reply, true, served));
     }
 
     /// Handles a [CoordinatorHost#call] that has ended without a reply.
     public void gaveUp(long id, boolean mayHaveRun) {
-        supplies.rounds().ended(id, new Rounds.Vote(null, mayHaveRun, null));
+        dependencies.rounds().ended(id, new Rounds.Vote(null, mayHaveRun, null));
     }
 
     /// Returns whether a blocking request of this coordinator should keep waiting.
     public boolean isAwaited(long id) {
-        return supplies.rounds().isAwaited(id);
+        return dependencies.rounds().isAwaited(id);
     }
 
     /// Handles a report that a transaction has stayed open for too long.
     public void receive(GroupMessage.InDoubt doubt) {
-        supplies.recovery().receive(doubt);
+        dependencies.recovery().receive(doubt);
     }
 
     /// Ends the blocked transactions of another coordinator without that coordinator, at an operator's request.
     public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
-        supplies.recovery().resolve(coordinator, then);
+        dependencies.recovery().resolve(coordinator, then);
     }
 
     public boolean needsTicks() {
-        return supplies.termination().needsTicks() || supplies.recovery().needsTicks();
+        return dependencies.termination().needsTicks() || dependencies.recovery().needsTicks();
     }
 
     public void tick() {
-        supplies.termination().tick();
-        supplies.recovery().tick();
+        dependencies.termination().tick();
+        dependencies.recovery().tick();
     }
 }

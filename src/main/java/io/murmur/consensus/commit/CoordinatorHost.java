@@ -6,7 +6,7 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupRequest;
 import io.murmur.consensus.group.Served;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
 import java.util.function.Consumer;
@@ -32,7 +32,7 @@ public interface CoordinatorHost {
     /// Adds a record to this node's log. The host calls [Decisions#synced] when the record is on disk.
     void log(Consumer<BytesWriter> record);
 
-    Surroundings surroundingsOf(GroupId group);
+    CommandEnvironment surroundingsOf(GroupId group);
 
     /// Sends the reply to a client's request. See [CallerStep#answer].
     void answer(long id, Reply reply, Served served);

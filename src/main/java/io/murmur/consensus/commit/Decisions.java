@@ -36,7 +36,7 @@ public final class Decisions {
 
     private record Unsynced(TransactionId id, Runnable then) {}
 
-    private record Deadline(TransactionId id, long nanos, Runnable late) {}
+    private record Deadline(TransactionId id, long nanos, Runnable onTimeout) {}
 
     private final long incarnation;
     private long lineage = NO_LINEAGE;
@@ -93,16 +93,16 @@ public final class Decisions {
     /// Logs a commit.
     ///
     /// @param then runs when the commit is on disk
-    /// @param late runs if the sync takes too long. `then` may still run afterwards
-    void commit(TransactionHeader header, CoordinatorHost host, Runnable then, Runnable late) {
+    /// @param onTimeout runs if the sync takes too long. `then` may still run afterwards
+    void commit(TransactionHeader header, CoordinatorHost host, Runnable then, Runnable onTimeout) {
         Invariant.check(header.isTwoPhase(), "only two-phase commits are logged by their coordinator");
-        deadlines.add(new Deadline(header.id(), host.now().nanosAfterMillis(SYNC_MILLIS_MAX), late));
+        deadlines.add(new Deadline(header.id(), host.now().nanosAfterMillis(SYNC_MILLIS_MAX), onTimeout));
         log(header, host, then);
     }
 
     void tick(Now now) {
         while (!deadlines.isEmpty() && now.hasReached(deadlines.getFirst().nanos())) {
-            deadlines.removeFirst().late().run();
+            deadlines.removeFirst().onTimeout().run();
         }
     }
 

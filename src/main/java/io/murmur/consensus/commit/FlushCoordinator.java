@@ -73,7 +73,7 @@ public final class FlushCoordinator {
 
     private final ArrayDeque<Task> tasks = new ArrayDeque<>();
     private FlushStep.Kind kind = FlushStep.Kind.BEGIN;
-    private int open;
+    private int inFlight;
     private int attempts;
     private boolean hasFailed;
     private long deleted;
@@ -103,7 +103,7 @@ public final class FlushCoordinator {
     }
 
     private void start(FlushStep.Kind next, Collection<GroupId> receivers, long argument) {
-        Invariant.check(open == 0, "all groups must finish a step of a flush before the next step begins");
+        Invariant.check(inFlight == 0, "all groups must finish a step of a flush before the next step begins");
         kind = next;
         hasFailed = false;
         hasMarked |= next == FlushStep.Kind.MARK && !receivers.isEmpty();
@@ -114,37 +114,37 @@ public final class FlushCoordinator {
 
     private void proceed() {
         boolean isSlow = kind == FlushStep.Kind.BEGIN || kind == FlushStep.Kind.PAGE;
-        while (!hasFailed && !tasks.isEmpty() && open < (isSlow ? SLOW_STEPS_AT_ONCE : QUICK_STEPS_AT_ONCE)) {
+        while (!hasFailed && !tasks.isEmpty() && inFlight < (isSlow ? SLOW_STEPS_AT_ONCE : QUICK_STEPS_AT_ONCE)) {
             Task task = tasks.remove();
-            open++;
+            inFlight++;
             host.send(
                     task.group(),
                     new FlushStep(kind, tokens.getOrDefault(task.group(), 0L), task.argument()),
                     reply -> {
-                        open--;
+                        inFlight--;
                         boolean isAwaited = host.isAwaited();
                         if (kind != FlushStep.Kind.END) {
-                            take(task.group(), reply);
+                            handleReply(task.group(), reply);
                             hasFailed |= !isAwaited && !tasks.isEmpty();
                         }
                         proceed();
                     });
         }
-        if (open == 0 && hasFailed) {
+        if (inFlight == 0 && hasFailed) {
             start(FlushStep.Kind.END, tokens.keySet(), 0);
-        } else if (open == 0) {
+        } else if (inFlight == 0) {
             startNext();
         }
     }
 
-    private void take(GroupId group, Reply reply) {
-        if (kind == FlushStep.Kind.BEGIN && reply instanceof Reply.Whole(var token)) {
+    private void handleReply(GroupId group, Reply reply) {
+        if (kind == FlushStep.Kind.BEGIN && reply instanceof Reply.Int(var token)) {
             tokens.put(group, token);
-        } else if (reply instanceof Reply.Listing(var parts) && parts.size() == 1) {
+        } else if (reply instanceof Reply.Array(var parts) && parts.size() == 1) {
             tokens.remove(group);
-        } else if (reply instanceof Reply.Listing(var parts)) {
-            deleted += ((Reply.Whole) parts.getFirst()).value();
-            tasks.add(new Task(group, ((Reply.Whole) parts.getLast()).value()));
+        } else if (reply instanceof Reply.Array(var parts)) {
+            deleted += ((Reply.Int) parts.getFirst()).value();
+            tasks.add(new Task(group, ((Reply.Int) parts.getLast()).value()));
         } else if (!reply.equals(Replies.OK)) {
             hasFailed = true;
             // A key that is still locked in the second attempt probably belongs to a blocked transaction.

@@ -32,14 +32,14 @@ import java.util.function.Supplier;
 final class Recovery {
 
     /// The pause before this node checks a blocked transaction again, or retries a logged commit.
-    private static final int AGAIN_MILLIS = 1_000;
+    private static final int RETRY_MILLIS = 1_000;
     /// How long a transaction counts as blocked after the last report about it.
     private static final int BLOCKED_MILLIS = 2_500;
-    private static final int LOOK_MILLIS = 100;
+    private static final int REFRESH_MILLIS = 100;
     /// The maximum number of logged commits that are retried at once. A restart may find many of them.
     private static final int RETRIES_AT_ONCE = 256;
 
-    private record Blocked(BlockedTransaction shown, long heardNanos) {}
+    private record Blocked(BlockedTransaction shown, long reportedNanos) {}
 
     private final NodeId self;
     private final CoordinatorHost host;
@@ -48,11 +48,11 @@ final class Recovery {
     private final CommitMeter counts;
     private final Safeguards safeguards;
     /// The transactions that this node is working on, either in this class or for a client.
-    private final Set<TransactionId> busy = new LinkedHashSet<>();
+    private final Set<TransactionId> inProgress = new LinkedHashSet<>();
 
     private final Map<TransactionId, Blocked> blocked = new LinkedHashMap<>();
     private boolean isShowing;
-    private long lookNanos;
+    private long refreshNanos;
     private long retryNanos;
 
     Recovery(
@@ -68,20 +68,20 @@ final class Recovery {
         this.decisions = decisions;
         this.counts = counts;
         this.safeguards = safeguards;
-        this.lookNanos = host.now().nanos();
-        this.retryNanos = lookNanos;
+        this.refreshNanos = host.now().nanos();
+        this.retryNanos = refreshNanos;
     }
 
     /// Records that a client's request is working on this transaction, until [#ended] is called.
     void begun(TransactionId id) {
-        busy.add(id);
+        inProgress.add(id);
     }
 
     /// Records that this node has stopped working on a transaction.
     ///
     /// @param isComplete whether all participants have confirmed the outcome
     void ended(TransactionId id, boolean isComplete) {
-        busy.remove(id);
+        inProgress.remove(id);
         if (isComplete) {
             decisions.get().end(id);
         }
@@ -94,22 +94,22 @@ final class Recovery {
             var shown =
                     known == null ? new BlockedTransaction(header, host.now().wallMillis()) : known.shown();
             blocked.put(header.id(), new Blocked(shown, host.now().nanos()));
-        } else if (!busy.contains(header.id())
-                && (known == null || header.id().coordinator().equals(self) || isOlder(known, AGAIN_MILLIS))) {
+        } else if (!inProgress.contains(header.id())
+                && (known == null || header.id().coordinator().equals(self) || isOlder(known, RETRY_MILLIS))) {
             recover(header);
         }
     }
 
     private boolean isOlder(Blocked one, int millis) {
-        return host.now().hasReached(new Now(one.heardNanos(), 0).nanosAfterMillis(millis));
+        return host.now().hasReached(new Now(one.reportedNanos(), 0).nanosAfterMillis(millis));
     }
 
     private void recover(TransactionHeader header) {
-        Invariant.check(!busy.contains(header.id()), "a transaction in progress must not be recovered");
+        Invariant.check(!inProgress.contains(header.id()), "a transaction in progress must not be recovered");
         TransactionId id = header.id();
         boolean isOwn = id.coordinator().equals(self);
         Consumer<Resolution> then = resolution -> ended(id, resolution != Resolution.UNDECIDED);
-        busy.add(id);
+        inProgress.add(id);
         if (!isOwn && !safeguards.has(Safeguard.DECIDE_AT_HOME)) {
             termination.release(id, header.groups());
             then.accept(Resolution.UNDECIDED);
@@ -197,15 +197,15 @@ final class Recovery {
 
     void tick() {
         decisions.get().tick(host.now());
-        if (host.now().hasReached(lookNanos)) {
-            lookNanos = host.now().nanosAfterMillis(LOOK_MILLIS);
+        if (host.now().hasReached(refreshNanos)) {
+            refreshNanos = host.now().nanosAfterMillis(REFRESH_MILLIS);
             blocked.values().removeIf(one -> isOlder(one, BLOCKED_MILLIS));
             show();
         }
         if (host.now().hasReached(retryNanos)) {
-            retryNanos = host.now().nanosAfterMillis(AGAIN_MILLIS);
+            retryNanos = host.now().nanosAfterMillis(RETRY_MILLIS);
             decisions.get().open().stream()
-                    .filter(header -> !busy.contains(header.id()))
+                    .filter(header -> !inProgress.contains(header.id()))
                     .limit(RETRIES_AT_ONCE)
                     .toList()
                     .forEach(this::recover);

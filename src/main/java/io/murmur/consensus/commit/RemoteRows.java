@@ -12,7 +12,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.StoredKeys;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
@@ -62,14 +62,14 @@ final class RemoteRows implements StoredKeys {
     /// The group of a hidden row, and the row's name in that group.
     ///
     /// @param owner the key of the collection that last requested the row
-    private record Place(GroupId group, Key row, Key owner) {}
+    private record Location(GroupId group, Key row, Key owner) {}
 
     private final CrossGroup request;
     private final GroupId home;
     private final LongSupplier nanos;
     private final int runMillisMax;
     private final Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
-    private final LookupTable<Key, Place> places = new LookupTable<>();
+    private final LookupTable<Key, Location> locations = new LookupTable<>();
     private final LookupTable<Key, Integer> fetchesOf = new LookupTable<>();
     private final SortedMap<GroupId, Long> lastPages = new TreeMap<>();
     private long wallMillis;
@@ -108,8 +108,8 @@ final class RemoteRows implements StoredKeys {
     }
 
     @Override
-    public boolean holds(Key key, Surroundings surroundings) {
-        return request.places().containsKey(key);
+    public boolean holds(Key key, CommandEnvironment surroundings) {
+        return request.groupByKey().containsKey(key);
     }
 
     @Override
@@ -118,10 +118,10 @@ final class RemoteRows implements StoredKeys {
     }
 
     @Override
-    public Key beside(Key owner, Key hidden) {
-        GroupId group = request.places().getOrDefault(owner, home);
+    public Key inGroupOf(Key owner, Key hidden) {
+        GroupId group = request.groupByKey().getOrDefault(owner, home);
         Key name = HiddenKeys.foreign(group.number(), hidden);
-        places.put(name, new Place(group, hidden, owner));
+        locations.put(name, new Location(group, hidden, owner));
         return name;
     }
 
@@ -147,25 +147,25 @@ final class RemoteRows implements StoredKeys {
     }
 
     GroupId groupOf(Key key) {
-        Place place = places.get(key);
-        return place != null ? place.group() : request.places().getOrDefault(key, home);
+        Location location = locations.get(key);
+        return location != null ? location.group() : request.groupByKey().getOrDefault(key, home);
     }
 
     /// Returns the step that fetches a missing row. It must be sent to the group that [#groupOf] returns for the key.
     ///
     /// @throws Aborted if the transaction is not allowed to read the row
     TransactionStep.Fetch fetchOf(TransactionId id, Key key) {
-        Place place = places.get(key);
-        if (place == null ? !HiddenKeys.isScript(key) : !HiddenKeys.isPage(place.row())) {
+        Location location = locations.get(key);
+        if (location == null ? !HiddenKeys.isScript(key) : !HiddenKeys.isPage(location.row())) {
             throw notSupported();
         } else if (++fetches > FETCHES_MAX || bytes > 2 * StagedChanges.BYTES_MAX) {
             throw tooLarge();
-        } else if (place == null) {
+        } else if (location == null) {
             return new TransactionStep.Fetch(id, key, null);
         }
-        int count = Objects.requireNonNullElse(fetchesOf.get(place.owner()), 0) + 1;
-        fetchesOf.put(place.owner(), count);
-        return new TransactionStep.Fetch(id, place.row(), count == PAGES_BEFORE_ALL ? place.owner() : null);
+        int count = Objects.requireNonNullElse(fetchesOf.get(location.owner()), 0) + 1;
+        fetchesOf.put(location.owner(), count);
+        return new TransactionStep.Fetch(id, location.row(), count == PAGES_BEFORE_ALL ? location.owner() : null);
     }
 
     private static Aborted notSupported() {
@@ -188,12 +188,12 @@ final class RemoteRows implements StoredKeys {
     Function<GroupId, StagedChanges> divide(Workspace keys) {
         SortedMap<GroupId, Map<Key, @Nullable Item>> changes = new TreeMap<>();
         keys.changes().forEach((key, item) -> {
-            Place place = places.get(key);
+            Location location = locations.get(key);
             GroupId group = groupOf(key);
-            if (place == null && !rows.containsKey(key) && !HiddenKeys.isScript(key)) {
+            if (location == null && !rows.containsKey(key) && !HiddenKeys.isScript(key)) {
                 throw notSupported();
-            } else if (place == null || HiddenKeys.isPage(place.row())) {
-                changes.computeIfAbsent(group, _ -> new LinkedHashMap<>()).put(place == null ? key : place.row(), item);
+            } else if (location == null || HiddenKeys.isPage(location.row())) {
+                changes.computeIfAbsent(group, _ -> new LinkedHashMap<>()).put(location == null ? key : location.row(), item);
             } else if (Pages.numberIn(item) - lastPages.getOrDefault(group, 0L) > TransactionStep.PAGE_NUMBERS) {
                 throw tooLarge();
             }

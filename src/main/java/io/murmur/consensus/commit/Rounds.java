@@ -71,10 +71,10 @@ final class Rounds {
         }
     }
 
-    private record Open(Consumer<Vote> then, BooleanSupplier isAwaited) {}
+    private record PendingRequest(Consumer<Vote> then, BooleanSupplier isAwaited) {}
 
     private final CoordinatorHost host;
-    private final LookupTable<Long, Open> open = new LookupTable<>();
+    private final LookupTable<Long, PendingRequest> pending = new LookupTable<>();
     private long lastNumber = FIRST_NUMBER;
 
     Rounds(CoordinatorHost host) {
@@ -88,14 +88,14 @@ final class Rounds {
 
     /// Sends an operation to each of the given groups, and calls `then` when all requests have ended.
     ///
-    /// @param hasRoomFor is called once with the size of each reply. If it returns false, the reply is replaced by
+    /// @param acceptsBytes is called once with the size of each reply. If it returns false, the reply is replaced by
     ///     [#DROPPED]
     void send(
             Collection<GroupId> groups,
             Function<GroupId, GroupOperation> operations,
             Client client,
             int timeoutMillis,
-            LongPredicate hasRoomFor,
+            LongPredicate acceptsBytes,
             Consumer<Round> then) {
         SortedMap<GroupId, Vote> votes = new TreeMap<>();
         if (groups.isEmpty()) {
@@ -105,14 +105,14 @@ final class Rounds {
         for (GroupId group : groups) {
             Consumer<Vote> take = vote -> {
                 Reply reply = vote.reply();
-                boolean fits = reply == null || hasRoomFor.test(Replies.weightOf(reply));
+                boolean fits = reply == null || acceptsBytes.test(Replies.weightOf(reply));
                 Vote kept = fits ? vote : new Vote(DROPPED, true, vote.served());
                 votes.put(group, kept);
                 if (votes.size() == count) {
                     then.accept(new Round(votes, kept));
                 }
             };
-            send(group, operations.apply(group), client, false, timeoutMillis, new Open(take, () -> true));
+            send(group, operations.apply(group), client, false, timeoutMillis, new PendingRequest(take, () -> true));
         }
     }
 
@@ -124,23 +124,23 @@ final class Rounds {
             int timeoutMillis,
             BooleanSupplier isAwaited,
             Consumer<Vote> then) {
-        send(group, new GroupOperation.Command(command), client, true, timeoutMillis, new Open(then, isAwaited));
+        send(group, new GroupOperation.Command(command), client, true, timeoutMillis, new PendingRequest(then, isAwaited));
     }
 
     /// Sends one request. Each request has its own connection number, so that it never waits behind another request.
     private void send(
-            GroupId group, GroupOperation operation, Client client, boolean blocks, int timeoutMillis, Open waiting) {
+            GroupId group, GroupOperation operation, Client client, boolean blocks, int timeoutMillis, PendingRequest waiting) {
         long number = ++lastNumber;
-        open.put(number, waiting);
+        pending.put(number, waiting);
         host.call(group, new GroupRequest(number, number, client, blocks, operation), timeoutMillis);
     }
 
     void ended(long id, Vote vote) {
-        Objects.requireNonNull(open.remove(id)).then().accept(vote);
+        Objects.requireNonNull(pending.remove(id)).then().accept(vote);
     }
 
     boolean isAwaited(long id) {
-        Open waiting = open.get(id);
+        PendingRequest waiting = pending.get(id);
         return waiting != null && waiting.isAwaited().getAsBoolean();
     }
 }

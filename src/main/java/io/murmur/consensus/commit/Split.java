@@ -36,58 +36,58 @@ final class Split {
     /// Describes how to build the reply of one command.
     ///
     /// @param groups the group of each key of the command
-    /// @param places for each group, the index of this command among the commands of that group
-    private record Merged(Merge merge, List<GroupId> groups, SortedMap<GroupId, Integer> places) {}
+    /// @param indexes for each group, the index of this command among the commands of that group
+    private record Merged(Merge merge, List<GroupId> groups, SortedMap<GroupId, Integer> indexes) {}
 
     private static final List<String> SUMMED = List.of("DEL", "UNLINK", "EXISTS", "TOUCH");
 
-    private final CrossGroup whole;
+    private final CrossGroup transaction;
     private final SortedMap<GroupId, List<Request>> parts = new TreeMap<>();
     private final List<Merged> merges = new ArrayList<>();
 
-    private Split(CrossGroup whole) {
-        this.whole = whole;
+    private Split(CrossGroup transaction) {
+        this.transaction = transaction;
     }
 
     /// Divides the commands of a transaction, or returns null if they must all run on one node.
-    static @Nullable Split of(CrossGroup whole, GroupId home) {
-        Split split = new Split(whole);
-        for (CrossGroup.Keyed one : whole.keyed()) {
-            if (!split.add(one, home)) {
+    static @Nullable Split of(CrossGroup transaction, GroupId home) {
+        Split split = new Split(transaction);
+        for (CrossGroup.KeyedCommand keyed : transaction.keyed()) {
+            if (!split.add(keyed, home)) {
                 return null;
             }
         }
         return split;
     }
 
-    private boolean add(CrossGroup.Keyed one, GroupId home) {
-        Request command = one.command();
-        List<GroupId> groups = one.keys().stream().map(whole::groupOf).toList();
-        SortedMap<GroupId, Integer> places = new TreeMap<>();
+    private boolean add(CrossGroup.KeyedCommand keyed, GroupId home) {
+        Request command = keyed.command();
+        List<GroupId> groups = keyed.keys().stream().map(transaction::groupOf).toList();
+        SortedMap<GroupId, Integer> indexes = new TreeMap<>();
         Merge merge = Merge.FIRST;
         if (command.is(0, "SELECT") || command.is(0, "KV.ONCE") || command.is(0, Sequenced.RUN)) {
             return false;
         } else if (groups.isEmpty() || Collections.frequency(groups, groups.getFirst()) == groups.size()) {
             GroupId only = groups.isEmpty() ? home : groups.getFirst();
-            places.put(only, append(only, command));
+            indexes.put(only, append(only, command));
         } else if (command.is(0, "MSET") && command.size() == 1 + 2 * groups.size()) {
-            divide(command, groups, 2, places);
+            divide(command, groups, 2, indexes);
         } else if (command.is(0, "MGET") || SUMMED.stream().anyMatch(name -> command.is(0, name))) {
             merge = command.is(0, "MGET") ? Merge.ELEMENTS : Merge.SUM;
-            divide(command, groups, 1, places);
+            divide(command, groups, 1, indexes);
         } else {
             return false;
         }
-        return merges.add(new Merged(merge, groups, places));
+        return merges.add(new Merged(merge, groups, indexes));
     }
 
-    private void divide(Request command, List<GroupId> groups, int wordsPerKey, Map<GroupId, Integer> places) {
+    private void divide(Request command, List<GroupId> groups, int wordsPerKey, Map<GroupId, Integer> indexes) {
         SortedMap<GroupId, List<byte[]>> words = new TreeMap<>();
         for (int at = 1; at < command.size(); at++) {
             words.computeIfAbsent(groups.get((at - 1) / wordsPerKey), _ -> new ArrayList<>(List.of(command.at(0))))
                     .add(command.at(at));
         }
-        words.forEach((group, own) -> places.put(group, append(group, Request.ofBytes(own.toArray(byte[][]::new)))));
+        words.forEach((group, own) -> indexes.put(group, append(group, Request.ofBytes(own.toArray(byte[][]::new)))));
     }
 
     private int append(GroupId group, Request command) {
@@ -98,7 +98,7 @@ final class Split {
 
     /// Returns the commands of a group, which may be none, and its watched keys.
     GroupOperation.Transaction partOf(GroupId group) {
-        return new GroupOperation.Transaction(parts.getOrDefault(group, List.of()), whole.watchedIn(group));
+        return new GroupOperation.Transaction(parts.getOrDefault(group, List.of()), transaction.watchedIn(group));
     }
 
     /// Builds the reply for the client.
@@ -108,13 +108,13 @@ final class Split {
         List<Reply> replies = new ArrayList<>();
         for (Merged command : merges) {
             SortedMap<GroupId, Reply> pieces = new TreeMap<>();
-            command.places()
-                    .forEach((group, place) -> pieces.put(
+            command.indexes()
+                    .forEach((group, index) -> pieces.put(
                             group,
-                            ((Reply.Listing) results.apply(group)).elements().get(place)));
+                            ((Reply.Array) results.apply(group)).elements().get(index)));
             replies.add(merge(command, pieces));
         }
-        return whole.isExec() ? new Reply.Listing(replies) : replies.getFirst();
+        return transaction.isExec() ? new Reply.Array(replies) : replies.getFirst();
     }
 
     private static Reply merge(Merged command, SortedMap<GroupId, Reply> pieces) {
@@ -127,17 +127,17 @@ final class Split {
             case FIRST -> pieces.firstEntry().getValue();
             case SUM ->
                 Reply.number(pieces.values().stream()
-                        .mapToLong(piece -> ((Reply.Whole) piece).value())
+                        .mapToLong(piece -> ((Reply.Int) piece).value())
                         .sum());
             case ELEMENTS -> {
                 SortedMap<GroupId, Iterator<Reply>> elements = new TreeMap<>();
                 pieces.forEach((group, piece) ->
-                        elements.put(group, ((Reply.Listing) piece).elements().iterator()));
+                        elements.put(group, ((Reply.Array) piece).elements().iterator()));
                 List<Reply> all = new ArrayList<>();
                 command.groups()
                         .forEach(group -> all.add(
                                 Objects.requireNonNull(elements.get(group)).next()));
-                yield new Reply.Listing(all);
+                yield new Reply.Array(all);
             }
         };
     }

@@ -25,7 +25,7 @@ final class Termination {
     /// How long a decision that the home group may drop waits to be sent along with another step to that group. After
     /// this time it is sent in a step of its own.
     private static final int FORGET_MILLIS = 1_000;
-    private static final Client NOBODY = Client.in(0);
+    private static final Client NO_CLIENT = Client.in(0);
 
     /// Receives the outcome of a transaction.
     interface Listener {
@@ -105,7 +105,7 @@ final class Termination {
     }
 
     void send(Collection<GroupId> groups, TransactionStep step, Consumer<Rounds.Round> then) {
-        rounds.send(groups, _ -> step, NOBODY, TIMEOUT_MILLIS, _ -> true, then);
+        rounds.send(groups, _ -> step, NO_CLIENT, TIMEOUT_MILLIS, _ -> true, then);
     }
 
     boolean needsTicks() {

@@ -27,28 +27,28 @@ final class Timeline {
     void add(Stage stage, Rounds.Round round) {
         Rounds.Vote last = round.last();
         Served served = last == null ? null : last.served();
-        long passed = take();
+        long elapsed = takeElapsed();
         if (served == null) {
-            Span.add(spans, last == null ? stage : Stage.SILENCE, self, passed);
+            Span.add(spans, last == null ? stage : Stage.SILENCE, self, elapsed);
             return;
         }
-        long queued = Math.min(passed, served.queuedNanos());
-        long ran = Math.min(passed - queued, served.ranNanos());
+        long queued = Math.min(elapsed, served.queuedNanos());
+        long ran = Math.min(elapsed - queued, served.ranNanos());
         Span.add(spans, Stage.REPLICA_QUEUE, served.leader(), queued);
         Span.add(spans, Stage.REPLICA, served.leader(), ran);
-        Span.add(spans, stage, served.leader(), passed - queued - ran);
+        Span.add(spans, stage, served.leader(), elapsed - queued - ran);
     }
 
     /// Adds the time since the last call as time spent on this node.
     void add(Stage stage) {
-        Span.add(spans, stage, self, take());
+        Span.add(spans, stage, self, takeElapsed());
     }
 
-    private long take() {
-        long passed = host.runningNanos() - lastNanos;
-        lastNanos += passed;
-        nanos += passed;
-        return passed;
+    private long takeElapsed() {
+        long elapsed = host.runningNanos() - lastNanos;
+        lastNanos += elapsed;
+        nanos += elapsed;
+        return elapsed;
     }
 
     Served served() {

@@ -9,17 +9,17 @@ import io.murmur.consensus.group.GroupMessage.Condition;
 import io.murmur.consensus.group.GroupMessage.Digests;
 import io.murmur.consensus.group.GroupMessage.Held;
 import io.murmur.consensus.group.GroupMessage.HeldRow;
-import io.murmur.consensus.group.GroupMessage.OfAudit;
+import io.murmur.consensus.group.GroupMessage.AuditMessage;
 import io.murmur.consensus.group.GroupMessage.RowDigest;
-import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.consensus.group.GroupMessage.ReplicaStatus;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes and decodes the messages with which `bin/murmur verify` compares replicas ([OfAudit]). [GroupFormat] calls
-/// this class after it has handled the byte that marks such a message.
+/// Encodes and decodes the messages with which `bin/murmur verify` compares replicas ([AuditMessage]). [GroupFormat]
+/// calls this class after it has handled the byte that marks such a message.
 final class AuditFormat {
 
     private static final int ASK_DIGESTS = 1;
@@ -29,32 +29,32 @@ final class AuditFormat {
 
     private AuditFormat() {}
 
-    static void write(OfAudit message, BytesWriter out) {
+    static void write(AuditMessage message, BytesWriter out) {
         switch (message) {
-            case AskDigests(var question, var after) ->
-                GroupFormat.writeKey(after, out.u8(ASK_DIGESTS).i64(question));
-            case Digests(var question, var standing, var rows, var upTo) -> {
-                write(standing, out.u8(DIGESTS).i64(question));
+            case AskDigests(var requestId, var after) ->
+                GroupFormat.writeKey(after, out.u8(ASK_DIGESTS).i64(requestId));
+            case Digests(var requestId, var status, var rows, var upTo) -> {
+                write(status, out.u8(DIGESTS).i64(requestId));
                 out.varint(rows.size());
                 rows.forEach(
                         row -> out.bytes(row.key().bytes()).varint(row.index()).i64(row.digest()));
                 GroupFormat.writeKey(upTo, out);
             }
-            case AskHeld(var question, var keys) -> {
-                out.u8(ASK_HELD).i64(question).varint(keys.size());
+            case AskHeld(var requestId, var keys) -> {
+                out.u8(ASK_HELD).i64(requestId).varint(keys.size());
                 keys.forEach(key -> out.bytes(key.bytes()));
             }
-            case Held(var question, var standing, var rows) -> {
-                write(standing, out.u8(HELD).i64(question));
+            case Held(var requestId, var status, var rows) -> {
+                write(status, out.u8(HELD).i64(requestId));
                 out.varint(rows.size());
                 rows.forEach(row -> write(row, out));
             }
         }
     }
 
-    private static void write(Standing standing, BytesWriter out) {
-        NodeId leader = standing.leader();
-        out.varint(standing.applied()).u8(codeOf(standing.condition())).u8(leader == null ? 0 : 1);
+    private static void write(ReplicaStatus status, BytesWriter out) {
+        NodeId leader = status.leader();
+        out.varint(status.applied()).u8(codeOf(status.condition())).u8(leader == null ? 0 : 1);
         if (leader != null) {
             out.i64(leader.bits());
         }
@@ -79,24 +79,24 @@ final class AuditFormat {
         }
     }
 
-    static OfAudit read(BytesReader in) {
+    static AuditMessage read(BytesReader in) {
         int kind = in.u8();
-        long question = in.i64();
+        long requestId = in.i64();
         return switch (kind) {
-            case ASK_DIGESTS -> new AskDigests(question, GroupFormat.readKey(in));
+            case ASK_DIGESTS -> new AskDigests(requestId, GroupFormat.readKey(in));
             case DIGESTS ->
                 new Digests(
-                        question,
-                        readStanding(in),
+                        requestId,
+                        readStatus(in),
                         StepFormat.readList(in, AuditFormat::readDigest),
                         GroupFormat.readKey(in));
-            case ASK_HELD -> new AskHeld(question, StepFormat.readList(in, one -> Key.ofOwned(one.bytes())));
-            case HELD -> new Held(question, readStanding(in), StepFormat.readList(in, AuditFormat::readHeld));
+            case ASK_HELD -> new AskHeld(requestId, StepFormat.readList(in, one -> Key.ofOwned(one.bytes())));
+            case HELD -> new Held(requestId, readStatus(in), StepFormat.readList(in, AuditFormat::readHeld));
             default -> throw new MalformedBytes("unknown type of audit message: " + kind);
         };
     }
 
-    private static Standing readStanding(BytesReader in) {
+    private static ReplicaStatus readStatus(BytesReader in) {
         long applied = in.varint();
         int code = in.u8();
         Condition condition = switch (code) {
@@ -106,7 +106,7 @@ final class AuditFormat {
             default -> throw new MalformedBytes("unknown replica condition: " + code);
         };
         @Nullable NodeId leader = in.u8() == 0 ? null : new NodeId(in.i64());
-        return new Standing(applied, condition, leader);
+        return new ReplicaStatus(applied, condition, leader);
     }
 
     private static RowDigest readDigest(BytesReader in) {

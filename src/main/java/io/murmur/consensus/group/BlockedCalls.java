@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The caller's side of blocking commands such as `BLPOP`: tracks the commands for which this node's clients are
-/// waiting. [WaitingLines] is the leader's side. Not thread-safe.
+/// waiting. [WaitQueues] is the leader's side. Not thread-safe.
 ///
 /// A blocking command is a series of attempts. Each attempt is an ordinary command, which either takes effect once or
 /// gets the reply that there is no data yet. This class starts the next attempt in three cases:
@@ -29,31 +29,31 @@ import org.jspecify.annotations.Nullable;
 /// in flight at that time may still remove an element.
 public final class BlockedCalls {
     /// The longest time between two attempts of a command that the leader does not wake.
-    static final int AGAIN_MILLIS_MAX = 6_000;
+    static final int RETRY_MILLIS_MAX = 6_000;
 
     /// The interval at which [#tick] checks the waiting commands.
-    private static final int LOOK_MILLIS = 50;
+    private static final int CHECK_INTERVAL_MILLIS = 50;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// The first element of the reply to an attempt that found no data. No real reply of a blocking command starts
     /// with this element.
-    private static final Reply NOTHING_YET = new Reply.Truth(false);
+    private static final Reply NOTHING_YET = new Reply.Bool(false);
 
     /// Sends one attempt of a blocking command to the group.
     @FunctionalInterface
     public interface Attempts {
-        void make(GroupRequest call, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
+        void make(GroupRequest request, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
     }
 
     /// A blocking command whose client is waiting.
     private static final class Waiting {
         private final long sinceNanos;
-        private final int attemptMillis;
-        private GroupRequest call;
+        private final int attemptTimeoutMillis;
+        private GroupRequest request;
         /// The timeout that the client asked for, as reported by the leader. It is 0 if there is none or it is not
         /// known yet.
         private long timeoutMillis;
-        private long againNanos;
+        private long retryNanos;
 
         /// The leader and the timing of the reply to the last attempt, or null while an attempt is in flight.
         private @Nullable Served served;
@@ -62,9 +62,9 @@ public final class BlockedCalls {
         /// attempt.
         private boolean isWoken;
 
-        private Waiting(GroupRequest call, int attemptMillis, long sinceNanos) {
-            this.call = call;
-            this.attemptMillis = attemptMillis;
+        private Waiting(GroupRequest request, int attemptTimeoutMillis, long sinceNanos) {
+            this.request = request;
+            this.attemptTimeoutMillis = attemptTimeoutMillis;
             this.sinceNanos = sinceNanos;
         }
     }
@@ -72,7 +72,7 @@ public final class BlockedCalls {
     public final Attempts attempts;
     private final Safeguards safeguards;
     private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
-    private long lookNanos;
+    private long nextCheckNanos;
 
     public BlockedCalls(Attempts attempts, Safeguards safeguards) {
         this.safeguards = safeguards;
@@ -86,7 +86,7 @@ public final class BlockedCalls {
         for (int i = 0; i < blocked.again().size(); i++) {
             parts.add(Reply.bulk(blocked.again().at(i)));
         }
-        return new Reply.Listing(parts);
+        return new Reply.Array(parts);
     }
 
     public boolean isEmpty() {
@@ -95,11 +95,11 @@ public final class BlockedCalls {
 
     /// Registers a blocking command and sends its first attempt.
     ///
-    /// @param attemptMillis the timeout of each single attempt
-    public void begin(GroupRequest call, int attemptMillis, CallerStep step) {
-        lookNanos = waiting.isEmpty() ? step.now().nanos() : lookNanos;
-        waiting.put(call.id(), new Waiting(call, attemptMillis, step.now().nanos()));
-        attempts.make(call, new GroupMessage.Waiter(call.id(), 0), attemptMillis, step);
+    /// @param attemptTimeoutMillis the timeout of each single attempt
+    public void begin(GroupRequest request, int attemptTimeoutMillis, CallerStep step) {
+        nextCheckNanos = waiting.isEmpty() ? step.now().nanos() : nextCheckNanos;
+        waiting.put(request.id(), new Waiting(request, attemptTimeoutMillis, step.now().nanos()));
+        attempts.make(request, new GroupMessage.Waiter(request.id(), 0), attemptTimeoutMillis, step);
     }
 
     /// Handles the reply to an attempt. Passes a real reply on to the client, and otherwise lets the command wait for
@@ -108,23 +108,23 @@ public final class BlockedCalls {
     /// @param wasResent whether the attempt was sent more than once. The reply may then come from the log, in which
     ///     case the leader has not registered the waiting client. The next attempt therefore starts immediately
     public void answered(long id, Reply reply, Served served, boolean wasResent, CallerStep step) {
-        Waiting one = Objects.requireNonNull(waiting.get(id));
-        if (!(reply instanceof Reply.Listing(var parts))
+        Waiting command = Objects.requireNonNull(waiting.get(id));
+        if (!(reply instanceof Reply.Array(var parts))
                 || parts.isEmpty()
                 || !parts.getFirst().equals(NOTHING_YET)) {
             end(id);
             step.answer(id, reply, served);
             return;
         }
-        one.timeoutMillis = ((Reply.Whole) parts.get(1)).value();
-        one.call = one.call.with(new GroupOperation.Command(Request.ofBytes(
+        command.timeoutMillis = ((Reply.Int) parts.get(1)).value();
+        command.request = command.request.with(new GroupOperation.Command(Request.ofBytes(
                 parts.stream().skip(2).map(part -> ((Reply.Bulk) part).bytes()).toArray(byte[][]::new))));
-        one.served = served;
-        one.isWoken |= wasResent;
+        command.served = served;
+        command.isWoken |= wasResent;
         // Spread the retries, so that clients that arrived together do not all retry at the same moment.
-        one.againNanos =
-                step.now().nanosAfterMillis(AGAIN_MILLIS_MAX - Math.floorMod(id * LOOK_MILLIS, AGAIN_MILLIS_MAX / 2));
-        goOn(one, step);
+        command.retryNanos =
+                step.now().nanosAfterMillis(RETRY_MILLIS_MAX - Math.floorMod(id * CHECK_INTERVAL_MILLIS, RETRY_MILLIS_MAX / 2));
+        advance(command, step);
     }
 
     /// Forgets a command without replying to its client.
@@ -134,10 +134,10 @@ public final class BlockedCalls {
 
     /// Handles the leader's message that the command can now succeed.
     public void wake(long id, CallerStep step) {
-        Waiting one = waiting.get(id);
-        if (one != null) {
-            one.isWoken = true;
-            goOn(one, step);
+        Waiting command = waiting.get(id);
+        if (command != null) {
+            command.isWoken = true;
+            advance(command, step);
         }
     }
 
@@ -145,33 +145,33 @@ public final class BlockedCalls {
     ///
     /// @param leader the replica to which this node currently sends commands
     public void tick(NodeId leader, CallerStep step) {
-        if (!waiting.isEmpty() && step.now().hasReached(lookNanos)) {
-            lookNanos = step.now().nanosAfterMillis(LOOK_MILLIS);
-            for (Waiting one : List.copyOf(waiting.values())) {
-                one.isWoken |= one.served != null && !one.served.leader().equals(leader);
-                goOn(one, step);
+        if (!waiting.isEmpty() && step.now().hasReached(nextCheckNanos)) {
+            nextCheckNanos = step.now().nanosAfterMillis(CHECK_INTERVAL_MILLIS);
+            for (Waiting command : List.copyOf(waiting.values())) {
+                command.isWoken |= command.served != null && !command.served.leader().equals(leader);
+                advance(command, step);
             }
         }
     }
 
     /// Ends the command, starts its next attempt, or leaves it waiting.
-    private void goOn(Waiting one, CallerStep step) {
-        Served served = one.served;
-        long id = one.call.id();
-        long waitedMillis = (step.now().nanos() - one.sinceNanos) / NANOS_PER_MILLI;
-        boolean isOver = one.timeoutMillis > 0 && waitedMillis >= one.timeoutMillis;
+    private void advance(Waiting command, CallerStep step) {
+        Served served = command.served;
+        long id = command.request.id();
+        long waitedMillis = (step.now().nanos() - command.sinceNanos) / NANOS_PER_MILLI;
+        boolean hasTimedOut = command.timeoutMillis > 0 && waitedMillis >= command.timeoutMillis;
         if (served == null) {
-            if (isOver && !safeguards.has(Safeguard.END_WAIT_BETWEEN_ATTEMPTS)) {
+            if (hasTimedOut && !safeguards.has(Safeguard.END_WAIT_BETWEEN_ATTEMPTS)) {
                 end(id);
-                step.answer(id, Replies.NO_LISTING, new Served(new NodeId(0), 0));
+                step.answer(id, Replies.NULL_ARRAY, new Served(new NodeId(0), 0));
             }
-        } else if (isOver || !step.isAwaited(id)) {
+        } else if (hasTimedOut || !step.isAwaited(id)) {
             end(id);
-            step.answer(id, Replies.NO_LISTING, served);
-        } else if (one.isWoken || step.now().hasReached(one.againNanos)) {
-            one.isWoken = false;
-            one.served = null;
-            attempts.make(one.call, new GroupMessage.Waiter(id, waitedMillis), one.attemptMillis, step);
+            step.answer(id, Replies.NULL_ARRAY, served);
+        } else if (command.isWoken || step.now().hasReached(command.retryNanos)) {
+            command.isWoken = false;
+            command.served = null;
+            attempts.make(command.request, new GroupMessage.Waiter(id, waitedMillis), command.attemptTimeoutMillis, step);
         }
     }
 }

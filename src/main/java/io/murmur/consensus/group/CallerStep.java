@@ -19,9 +19,9 @@ public interface CallerStep {
 
     /// Returns an object that records when the messages of this step leave the node.
     default Departure departure() {
-        Departure atOnce = new Departure();
-        atOnce.leave(now().nanos());
-        return atOnce;
+        Departure immediate = new Departure();
+        immediate.leave(now().nanos());
+        return immediate;
     }
 
     /// Returns whether this node has recently received a message from `node`.

@@ -72,9 +72,9 @@ record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Result> resu
                 items.put(key, Item.readFrom(in));
             }
         }
-        int answered = in.count(in.remaining());
-        List<Result> results = new ArrayList<>(answered);
-        for (int i = 0; i < answered; i++) {
+        int resultCount = in.count(in.remaining());
+        List<Result> results = new ArrayList<>(resultCount);
+        for (int i = 0; i < resultCount; i++) {
             results.add(Result.readFrom(in));
         }
         List<Notice> notices = in.isAtEnd() ? List.of() : Notice.read(in);

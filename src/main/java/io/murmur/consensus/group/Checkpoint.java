@@ -39,15 +39,15 @@ public record Checkpoint(
 
     /// Returns an empty Raft log that starts after this checkpoint. The node's log is then replayed into it.
     public LogState log(Safeguards safeguards) {
-        return LogState.behindCheckpoint(ballot, index, indexTerm, membership, safeguards);
+        return LogState.afterCheckpoint(ballot, index, indexTerm, membership, safeguards);
     }
 
     public void writeTo(BytesWriter out) {
         RaftFormat.write(ballot, out);
-        boolean isEarly = membership.earlyTerm() > 0;
-        out.u8((membership.isMember() ? MEMBER : 0) | (isEarly ? HAS_EARLY_TERM : 0))
+        boolean hasEarlyTerm = membership.earlyTerm() > 0;
+        out.u8((membership.isMember() ? MEMBER : 0) | (hasEarlyTerm ? HAS_EARLY_TERM : 0))
                 .varint(membership.suspensions());
-        if (isEarly) {
+        if (hasEarlyTerm) {
             out.varint(membership.earlyTerm());
         }
         out.varint(index).varint(indexTerm).i64(wallMillis);

@@ -20,30 +20,30 @@ import java.util.TreeMap;
 /// @param isExec true for an `EXEC`, whose reply lists the results of all commands. If false, there is a single
 ///     command
 /// @param watched the keys of a preceding `WATCH`
-/// @param places the group of each key that is named or watched, and of the row of a [Sequenced] operation
+/// @param groupByKey the group of each key that is named or watched, and of the row of a [Sequenced] operation
 /// @param isRead whether all commands are read-only
 /// @param awaitsCommit whether the reply waits for the last round of the commit protocol, so that the latency
 ///     breakdown includes that round
 public record CrossGroup(
         CommitProtocol protocol,
-        List<Keyed> keyed,
+        List<KeyedCommand> keyed,
         boolean isExec,
         List<GroupMessage.Watched> watched,
-        Map<Key, GroupId> places,
+        Map<Key, GroupId> groupByKey,
         boolean isRead,
         boolean awaitsCommit)
         implements GroupOperation {
 
     /// A command with the keys that it names, in the order of its arguments.
-    public record Keyed(Request command, List<Key> keys) {}
+    public record KeyedCommand(Request command, List<Key> keys) {}
 
     /// Returns the participating groups in ascending order.
     public List<GroupId> groups() {
-        return places.values().stream().distinct().sorted().toList();
+        return groupByKey.values().stream().distinct().sorted().toList();
     }
 
     public GroupId groupOf(Key key) {
-        return Objects.requireNonNull(places.get(key));
+        return Objects.requireNonNull(groupByKey.get(key));
     }
 
     public List<GroupMessage.Watched> watchedIn(GroupId group) {
@@ -53,7 +53,7 @@ public record CrossGroup(
     /// Returns the keys of each participating group.
     public SortedMap<GroupId, List<Key>> keysByGroup() {
         SortedMap<GroupId, List<Key>> keys = new TreeMap<>();
-        places.forEach((key, group) ->
+        groupByKey.forEach((key, group) ->
                 keys.computeIfAbsent(group, _ -> new ArrayList<>()).add(key));
         return keys;
     }
@@ -62,17 +62,17 @@ public record CrossGroup(
     /// client retries it.
     ///
     /// @param group the group that stores the reply
-    public CrossGroup under(Sequenced sequenced, GroupId group) {
-        List<Keyed> all = new ArrayList<>(keyed);
-        all.addFirst(new Keyed(sequenced.opening(), List.of()));
-        Map<Key, GroupId> more = new LinkedHashMap<>(places);
-        more.put(sequenced.row(), group);
-        return new CrossGroup(protocol, all, isExec, watched, more, false, awaitsCommit);
+    public CrossGroup asSequenced(Sequenced sequenced, GroupId group) {
+        List<KeyedCommand> all = new ArrayList<>(keyed);
+        all.addFirst(new KeyedCommand(sequenced.opening(), List.of()));
+        Map<Key, GroupId> extendedGroups = new LinkedHashMap<>(groupByKey);
+        extendedGroups.put(sequenced.row(), group);
+        return new CrossGroup(protocol, all, isExec, watched, extendedGroups, false, awaitsCommit);
     }
 
     /// Returns a copy of this operation in which `command` replaces the single command. The keys stay the same.
     public CrossGroup with(Request command) {
-        List<Keyed> only = List.of(new Keyed(command, keyed.getFirst().keys()));
-        return new CrossGroup(protocol, only, isExec, watched, places, isRead, awaitsCommit);
+        List<KeyedCommand> only = List.of(new KeyedCommand(command, keyed.getFirst().keys()));
+        return new CrossGroup(protocol, only, isExec, watched, groupByKey, isRead, awaitsCommit);
     }
 }

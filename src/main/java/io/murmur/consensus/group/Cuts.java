@@ -49,25 +49,25 @@ final class Cuts {
     /// This group's part of one cut. It delays commits until it is frozen.
     private static final class Cut {
         private final long mark;
-        private long endNanos;
+        private long expiryNanos;
         /// The frozen rows, or null before [CutStep#FREEZE].
         private @Nullable FrozenRows rows;
         /// The transactions that were open in this group when it was frozen.
-        private List<Participation> open = List.of();
-        private Reply frozen = Replies.NULL;
+        private List<Participation> openTransactions = List.of();
+        private Reply freezeReply = Replies.NULL;
 
         /// The number of rows to read for the next page. It follows the number that fitted into the last page, so
         /// that few rows are read and then not used.
         private int pageRows = PAGE_ROWS;
 
-        private Cut(long mark, long endNanos) {
+        private Cut(long mark, long expiryNanos) {
             this.mark = mark;
-            this.endNanos = endNanos;
+            this.expiryNanos = expiryNanos;
         }
     }
 
     private final LockTable locks;
-    private final Supplier<FrozenRows> newest;
+    private final Supplier<FrozenRows> freezeNewest;
     private final Safeguards safeguards;
 
     /// The cuts by id, oldest first.
@@ -75,32 +75,32 @@ final class Cuts {
 
     /// Creates an instance without cuts.
     ///
-    /// @param newest freezes the rows with all changes that the leader has made, committed or not
-    Cuts(LockTable locks, Supplier<FrozenRows> newest, Safeguards safeguards) {
+    /// @param freezeNewest freezes the rows with all changes that the leader has made, committed or not
+    Cuts(LockTable locks, Supplier<FrozenRows> freezeNewest, Safeguards safeguards) {
         this.locks = locks;
-        this.newest = newest;
+        this.freezeNewest = freezeNewest;
         this.safeguards = safeguards;
     }
 
     /// Returns whether the leader must decline an operation, because it could apply or forget a commit while a cut
     /// delays commits. The caller resends the operation later.
-    boolean holdsBack(GroupOperation operation, Now now) {
+    boolean mustDelay(GroupOperation operation, Now now) {
         return !cuts.isEmpty()
                 && (operation instanceof TransactionStep.Decide
                         || operation instanceof TransactionStep.Finish
                         || operation instanceof TransactionStep.Forget)
                 && safeguards.has(Safeguard.HOLD_COMMITS_FOR_CUT)
-                && cuts.values().stream().anyMatch(cut -> cut.rows == null && !now.hasReached(cut.endNanos));
+                && cuts.values().stream().anyMatch(cut -> cut.rows == null && !now.hasReached(cut.expiryNanos));
     }
 
     /// Executes a `KV.CUT` command and returns its reply.
     ///
-    /// @param arrived the value of [LockTable#sequence] when the command arrived
+    /// @param arrivalSequence the value of [LockTable#sequence] when the command arrived
     /// @throws KeyLocked if the command has to wait for a transaction
-    Reply answer(Request command, long arrived, Workspace keys, Now now) {
+    Reply answer(Request command, long arrivalSequence, Workspace keys, Now now) {
         expire(now);
         try {
-            return run(command, arrived, keys, now);
+            return run(command, arrivalSequence, keys, now);
         } catch (CommandError error) {
             return error.reply();
         } catch (MalformedBytes malformed) {
@@ -111,25 +111,25 @@ final class Cuts {
         }
     }
 
-    private Reply run(Request command, long arrived, Workspace keys, Now now) {
+    private Reply run(Request command, long arrivalSequence, Workspace keys, Now now) {
         String id = command.text(2);
         Cut cut = cuts.get(id);
         if (cut != null && cut.rows != null) {
-            cut.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+            cut.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
         }
         byte[] argument = command.size() > ARGUMENT_AT ? command.at(ARGUMENT_AT) : new byte[0];
         Key after = command.size() > ARGUMENT_AT ? Key.ofOwned(argument) : null;
         return switch (CutStep.of(command)) {
             case DRAIN -> {
-                locks.checkPreparedTwoPhase(arrived);
+                locks.checkPreparedTwoPhase(arrivalSequence);
                 yield Replies.OK;
             }
             case KEEP -> Replies.OK;
             case HOLD -> Reply.number((cut == null ? hold(id, keys, now) : cut).mark);
-            case FREEZE -> freeze(known(cut), keys.wallMillis(), now);
-            case COMMIT -> commit(known(cut), new BytesReader(argument));
-            case PAGE -> page(known(cut), after, Key.ALL_DATABASES);
-            case FENCES -> page(known(cut), after, HiddenKeys.OF_FENCES);
+            case FREEZE -> freeze(requireCut(cut), keys.wallMillis(), now);
+            case COMMIT -> commit(requireCut(cut), new BytesReader(argument));
+            case PAGE -> page(requireCut(cut), after, Key.ALL_DATABASES);
+            case FENCES -> page(requireCut(cut), after, HiddenKeys.OF_FENCES);
             case ROWS -> rows(rowsOf(cut), new BytesReader(argument));
             case END -> {
                 release(cuts.remove(id));
@@ -147,7 +147,7 @@ final class Cuts {
         return cut;
     }
 
-    private static Cut known(@Nullable Cut cut) {
+    private static Cut requireCut(@Nullable Cut cut) {
         if (cut == null) {
             throw lost();
         }
@@ -155,7 +155,7 @@ final class Cuts {
     }
 
     private static FrozenRows rowsOf(@Nullable Cut cut) {
-        FrozenRows rows = known(cut).rows;
+        FrozenRows rows = requireCut(cut).rows;
         if (rows == null) {
             throw lost();
         }
@@ -168,11 +168,11 @@ final class Cuts {
 
     private Reply freeze(Cut cut, long wallMillis, Now now) {
         if (cut.rows == null) {
-            FrozenRows rows = newest.get();
+            FrozenRows rows = freezeNewest.get();
             cut.rows = rows;
-            cut.open = locks.participations();
-            cut.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
-            cut.frozen = new FrozenGroup(
+            cut.openTransactions = locks.participations();
+            cut.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+            cut.freezeReply = new FrozenGroup(
                             cut.mark,
                             wallMillis,
                             Pages.numberIn(rows.find(HiddenKeys.LAST_TOKEN)),
@@ -180,11 +180,11 @@ final class Cuts {
                             idsIn(cut, Participation.State.COMMITTED))
                     .asReply();
         }
-        return cut.frozen;
+        return cut.freezeReply;
     }
 
     private static List<TransactionId> idsIn(Cut cut, Participation.State state) {
-        return cut.open.stream()
+        return cut.openTransactions.stream()
                 .filter(part -> part.state() == state)
                 .map(Participation::id)
                 .toList();
@@ -196,7 +196,7 @@ final class Cuts {
         while (!ids.isAtEnd()) {
             committed.add(TransactionId.readFrom(ids));
         }
-        cut.open.stream()
+        cut.openTransactions.stream()
                 .filter(part -> committed.contains(part.id()))
                 .forEach(part -> part.changes().rows().forEach(rows::change));
         return Replies.OK;
@@ -225,7 +225,7 @@ final class Cuts {
             }
         }
         cut.pageRows = Math.clamp(bytes >= PAGE_BYTES ? used : 2L * used, 1, PAGE_ROWS);
-        return last == null ? Replies.NULL : Reply.listing(Reply.bulk(last.bytes()), Reply.bulk(out.toByteArray()));
+        return last == null ? Replies.NULL : Reply.array(Reply.bulk(last.bytes()), Reply.bulk(out.toByteArray()));
     }
 
     /// Encodes a row and returns its approximate size in bytes.
@@ -258,7 +258,7 @@ final class Cuts {
             return;
         }
         for (String id : List.copyOf(cuts.keySet())) {
-            if (now.hasReached(Objects.requireNonNull(cuts.get(id)).endNanos)) {
+            if (now.hasReached(Objects.requireNonNull(cuts.get(id)).expiryNanos)) {
                 release(cuts.remove(id));
             }
         }

@@ -16,39 +16,39 @@ final class DeletedKeys {
     private record Deleted(Key key, long index) {}
 
     private final ArrayDeque<Deleted> inOrder = new ArrayDeque<>();
-    private final LookupTable<Key, Long> last = new LookupTable<>();
+    private final LookupTable<Key, Long> lastDeletion = new LookupTable<>();
     /// The log index up to which deletions are unknown, because they precede this term or have been evicted.
-    private long floor;
+    private long forgottenIndex;
 
     /// Creates an empty instance.
     ///
-    /// @param floor the index of the last entry before this term
-    DeletedKeys(long floor) {
-        this.floor = floor;
+    /// @param forgottenIndex the index of the last entry before this term
+    DeletedKeys(long forgottenIndex) {
+        this.forgottenIndex = forgottenIndex;
     }
 
     /// Records that the entry at `index` deletes a key. Evicts the oldest deletion if there are too many.
     void add(Key key, long index) {
         inOrder.add(new Deleted(key, index));
-        last.put(key, index);
+        lastDeletion.put(key, index);
         if (inOrder.size() > KEYS_MAX) {
             Deleted oldest = inOrder.remove();
-            floor = oldest.index();
-            Long known = last.get(oldest.key());
+            forgottenIndex = oldest.index();
+            Long known = lastDeletion.get(oldest.key());
             if (known != null && known == oldest.index()) {
-                last.remove(oldest.key());
+                lastDeletion.remove(oldest.key());
             }
         }
     }
 
     /// Returns the lowest index for which [#isUntouchedSince] can return true.
-    long floor() {
-        return floor;
+    long forgottenIndex() {
+        return forgottenIndex;
     }
 
     /// Returns true if the key was certainly not deleted after the entry at `index`.
     boolean isUntouchedSince(long index, Key key) {
-        Long deleted = last.get(key);
-        return index >= floor && (deleted == null || deleted <= index);
+        Long deleted = lastDeletion.get(key);
+        return index >= forgottenIndex && (deleted == null || deleted <= index);
     }
 }

@@ -49,11 +49,11 @@ final class Flushes {
         /// The log index up to which rows are old, or [Flushes#UNMARKED] before [FlushStep.Kind#MARK].
         private long oldIndex = UNMARKED;
         private boolean isHolding;
-        private long endNanos;
+        private long expiryNanos;
 
-        private Flush(int databases, long endNanos) {
+        private Flush(int databases, long expiryNanos) {
             this.databases = databases;
-            this.endNanos = endNanos;
+            this.expiryNanos = expiryNanos;
         }
     }
 
@@ -96,7 +96,7 @@ final class Flushes {
     /// Abandons the flushes whose next step has not arrived in time.
     void expire(Now now) {
         if (!isIdle()) {
-            flushes.values().removeIf(flush -> now.hasReached(flush.endNanos));
+            flushes.values().removeIf(flush -> now.hasReached(flush.expiryNanos));
         }
     }
 
@@ -118,7 +118,7 @@ final class Flushes {
     }
 
     private Reply begin(int databases, Workspace keys, Now now) {
-        if (!keys.surroundings().hasTransactionTime()) {
+        if (!keys.environment().hasTransactionTime()) {
             throw new Aborted("NOTSUPPORTED", "not all nodes support " + FlushStep.COMMAND + "; nothing was done");
         } else if (flushes.size() == FLUSHES_MAX) {
             throw new Aborted("TRYAGAIN", "too many flushes are running; nothing was done");
@@ -131,7 +131,7 @@ final class Flushes {
     private Reply hold(Flush flush, Now now) {
         if (!flush.isHolding && flush.oldIndex == UNMARKED) {
             flush.isHolding = true;
-            flush.endNanos = now.nanosAfterMillis(HOLD_MILLIS);
+            flush.expiryNanos = now.nanosAfterMillis(HOLD_MILLIS);
         }
         for (Participation open : locks.participations()) {
             if (open.keys().stream().anyMatch(key -> key.isIn(flush.databases))) {
@@ -145,7 +145,7 @@ final class Flushes {
         if (flush.oldIndex == UNMARKED) {
             flush.oldIndex = lastIndex;
             flush.isHolding = false;
-            flush.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+            flush.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
         }
         return Replies.OK;
     }
@@ -153,14 +153,14 @@ final class Flushes {
     /// Deletes the old rows of one page. It is enough to read the committed rows: the reply to [FlushStep.Kind#MARK]
     /// waited until all old rows were committed.
     private Reply deletePage(Flush flush, FlushStep step, Workspace keys, Leader leader, Now now) {
-        flush.endNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+        flush.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
         List<KeyedRow> page = rows.after(new WantedRows(Key.beforeHash(step.argument()), PAGE_ROWS, flush.databases));
         long deleted = 0;
         long lastHash = 0;
-        for (KeyedRow one : page) {
-            lastHash = one.key().hash();
-            if (isOld(flush, one.row().index()) && !leader.isSuperseded(one.key())) {
-                keys.discard(one.key(), one.row().item());
+        for (KeyedRow keyedRow : page) {
+            lastHash = keyedRow.key().hash();
+            if (isOld(flush, keyedRow.row().index()) && !leader.isSuperseded(keyedRow.key())) {
+                keys.discard(keyedRow.key(), keyedRow.row().item());
                 deleted++;
             }
             // Deleting a collection also changes the rows of its child pages, so limit the changes as well.
@@ -171,9 +171,9 @@ final class Flushes {
         // Several keys can have the same hash. If this page deleted a key, the next page therefore starts at the last
         // hash again.
         if (deleted > 0 || (!page.isEmpty() && lastHash != -1)) {
-            return Reply.listing(Reply.number(deleted), Reply.number(deleted > 0 ? lastHash : lastHash + 1));
+            return Reply.array(Reply.number(deleted), Reply.number(deleted > 0 ? lastHash : lastHash + 1));
         }
         flushes.remove(step.token());
-        return Reply.listing(Replies.ZERO);
+        return Reply.array(Replies.ZERO);
     }
 }

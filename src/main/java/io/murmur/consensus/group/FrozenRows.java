@@ -54,7 +54,7 @@ public final class FrozenRows {
     NavigableMap<Key, @Nullable Item> pageAfter(@Nullable Key after, int limit, int databases) {
         NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
         stored.after(new WantedRows(after, limit, databases))
-                .forEach(one -> page.put(one.key(), one.row().item()));
+                .forEach(keyedRow -> page.put(keyedRow.key(), keyedRow.row().item()));
         NavigableMap<Key, @Nullable Item> later = after == null ? changes : changes.tailMap(after, false);
         int added = 0;
         for (var change : (page.isEmpty() ? later : later.headMap(page.lastKey(), true)).entrySet()) {

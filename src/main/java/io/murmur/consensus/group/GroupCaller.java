@@ -2,7 +2,7 @@ package io.murmur.consensus.group;
 
 import io.murmur.consensus.group.GroupMessage.Answered;
 import io.murmur.consensus.group.GroupMessage.Declined;
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
@@ -47,14 +47,14 @@ import org.jspecify.annotations.Nullable;
 public final class GroupCaller implements Requester {
 
     /// A command whose client has no reply yet. The open commands of one connection form a doubly linked list.
-    private static final class Open {
-        private final GroupRequest call;
+    private static final class OpenCommand {
+        private final GroupRequest request;
         private final GroupMessage.@Nullable Waiter waiter;
         private final long number;
         private final long sinceNanos;
         private final int timeoutMillis;
-        private @Nullable Open previous;
-        private @Nullable Open next;
+        private @Nullable OpenCommand previous;
+        private @Nullable OpenCommand next;
         /// The number of times that the command has been sent.
         private int attempt;
         /// Whether the latest attempt still counts. False while the command waits to be sent or resent.
@@ -62,19 +62,19 @@ public final class GroupCaller implements Requester {
         /// Whether an earlier attempt may have been executed.
         private boolean mayHaveRun;
         private long sentNanos;
-        private @Nullable Departure sentIn;
+        private @Nullable Departure departure;
         /// The leader's reply. It is kept here until the earlier commands of the connection have their replies.
         private @Nullable Reply reply;
         private @Nullable Served served;
 
-        private Open(
-                GroupRequest call,
+        private OpenCommand(
+                GroupRequest request,
                 GroupMessage.@Nullable Waiter waiter,
                 long number,
                 long sinceNanos,
                 int timeoutMillis) {
             this.waiter = waiter;
-            this.call = call;
+            this.request = request;
             this.number = number;
             this.sinceNanos = sinceNanos;
             this.timeoutMillis = timeoutMillis;
@@ -82,11 +82,11 @@ public final class GroupCaller implements Requester {
     }
 
     /// Identifies a log entry.
-    private record Entry(long term, long index) {}
+    private record EntryId(long term, long index) {}
 
     /// The reply size above which the caller sends [#RELEASE]. Replicas keep a logged reply in memory until a later
     /// command of the same caller is logged.
-    private static final long LARGE_ANSWER_BYTES = 128 << 10;
+    private static final long LARGE_REPLY_BYTES = 128 << 10;
 
     /// A no-op that the leader logs, so that the replicas free a large reply. No client uses its request id or its
     /// connection id.
@@ -94,13 +94,13 @@ public final class GroupCaller implements Requester {
             new GroupRequest(Long.MIN_VALUE, Long.MIN_VALUE, 0, new GroupOperation.Command(Request.of("PING")));
 
     /// The number of declines that name no other leader after which the caller tries the next replica.
-    private static final int VAIN_MAX = 5;
+    private static final int DECLINES_PER_TARGET = 5;
     /// The number of entries that are remembered to detect duplicate announcements.
     private static final int ANNOUNCED_MAX = 128;
     private static final long NANOS_PER_MILLI = 1_000_000;
     /// A command without a reply counts as lost after this multiple of the silence timeout. It is then resent, even
     /// if the leader replies to other commands.
-    private static final int LOST_AFTER = 3;
+    private static final int LOST_AFTER_TIMEOUTS = 3;
 
     /// The most by which a new start number exceeds the required minimum. The offset comes from the old start number,
     /// so that two processes of a node choose different numbers.
@@ -110,14 +110,14 @@ public final class GroupCaller implements Requester {
 
     private final CallerSettings settings;
     /// The open commands by number, in ascending order.
-    private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
+    private final LinkedHashMap<Long, OpenCommand> open = new LinkedHashMap<>();
 
-    private final LookupTable<Long, Open> lastOfConnection = new LookupTable<>();
+    private final LookupTable<Long, OpenCommand> lastOfConnection = new LookupTable<>();
     private final BlockedCalls blocked;
 
     /// The most recent entries whose notices were delivered to subscribers.
-    private final TreeSet<Entry> announced =
-            new TreeSet<>(Comparator.comparingLong(Entry::term).thenComparingLong(Entry::index));
+    private final TreeSet<EntryId> announced =
+            new TreeSet<>(Comparator.comparingLong(EntryId::term).thenComparingLong(EntryId::index));
 
     private List<NodeId> members;
     /// The replica to which commands are sent.
@@ -125,16 +125,16 @@ public final class GroupCaller implements Requester {
     private long lastNumber;
 
     /// The number of the last command whose large reply the replicas may still keep, or 0 if there is none.
-    private long lastLarge;
+    private long lastLargeReply;
 
-    /// Whether some commands wait to be resent at `againNanos`.
-    private boolean isDeclined;
+    /// Whether some commands wait to be resent at `retryNanos`.
+    private boolean isResendPending;
     /// The number of times that a target has declined without naming another reachable leader.
-    private int vainly;
+    private int declineCount;
     /// The earliest time for resending commands, or for asking the other replicas for the leader.
-    private long againNanos;
+    private long retryNanos;
     /// The time of the last message from the target.
-    private long heardNanos;
+    private long lastMessageNanos;
 
     /// The time at which the oldest open command last got a reply.
     private long progressNanos;
@@ -148,7 +148,7 @@ public final class GroupCaller implements Requester {
 
     /// The highest command number at the time of the last timeout. All commands must be logged until one with a
     /// higher number gets a reply. The field is then reset to 0.
-    private long fence;
+    private long mustLogThrough;
 
     /// Creates a caller without open commands.
     ///
@@ -165,77 +165,77 @@ public final class GroupCaller implements Requester {
     public void follow(List<NodeId> next, CallerStep step) {
         members = List.copyOf(next);
         if (!members.contains(target)) {
-            turnTo(members.getFirst(), step);
+            switchTarget(members.getFirst(), step);
         }
     }
 
     @Override
     public boolean needsTicks() {
-        return !open.isEmpty() || !blocked.isEmpty() || lastLarge != 0;
+        return !open.isEmpty() || !blocked.isEmpty() || lastLargeReply != 0;
     }
 
     @Override
-    public void submit(GroupRequest call, int timeoutMillis, CallerStep step) {
-        if (call.mayBlock()) {
-            blocked.begin(call, timeoutMillis, step);
+    public void submit(GroupRequest request, int timeoutMillis, CallerStep step) {
+        if (request.mayBlock()) {
+            blocked.begin(request, timeoutMillis, step);
         } else {
-            begin(call, null, timeoutMillis, step);
+            begin(request, null, timeoutMillis, step);
         }
     }
 
     /// Numbers a command, adds it to the list of its connection, and sends it.
-    private void begin(GroupRequest call, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
+    private void begin(GroupRequest request, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
         if (open.isEmpty()) {
-            heardNanos = step.now().nanos();
-            againNanos = heardNanos;
+            lastMessageNanos = step.now().nanos();
+            retryNanos = lastMessageNanos;
             noteProgress(step);
         }
-        Open one = new Open(call, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
+        OpenCommand command = new OpenCommand(request, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
         // The leader logs a command that may have run even if it changes nothing. RELEASE relies on this.
-        one.mayHaveRun = call.id() == RELEASE.id();
-        Open previous = lastOfConnection.put(call.connection(), one);
+        command.mayHaveRun = request.id() == RELEASE.id();
+        OpenCommand previous = lastOfConnection.put(request.connection(), command);
         if (previous != null) {
-            previous.next = one;
-            one.previous = previous;
+            previous.next = command;
+            command.previous = previous;
         }
-        open.put(one.number, one);
+        open.put(command.number, command);
         if (!step.isReachable(target)) {
-            turnTo(nextTarget(step), step);
+            switchTarget(nextTarget(step), step);
         }
         // If the previous command waits to be resent, the leader would decline this one. Both are sent later.
         if (previous == null || previous.isSent) {
-            send(one, step);
+            send(command, step);
         }
     }
 
-    private void send(Open one, CallerStep step) {
-        one.attempt++;
-        one.isSent = true;
-        one.sentNanos = step.now().nanos();
-        one.sentIn = step.departure();
-        GroupRequest call = one.call;
+    private void send(OpenCommand command, CallerStep step) {
+        command.attempt++;
+        command.isSent = true;
+        command.sentNanos = step.now().nanos();
+        command.departure = step.departure();
+        GroupRequest request = command.request;
         step.send(
                 target,
                 new Submit(
-                        new Name(self, one.number, one.attempt),
+                        new AttemptId(self, command.number, command.attempt),
                         oldest().number,
-                        one.previous == null ? 0 : one.previous.number,
-                        mustBeLogged(one),
-                        call.client(),
-                        one.waiter,
-                        call.operation()));
+                        command.previous == null ? 0 : command.previous.number,
+                        mustBeLogged(command),
+                        request.client(),
+                        command.waiter,
+                        request.operation()));
     }
 
     /// Returns whether the leader must log the command even if it only reads. This is the case if an unanswered
     /// attempt, of this command or an earlier one, could otherwise be executed after it.
-    private boolean mustBeLogged(Open one) {
+    private boolean mustBeLogged(OpenCommand command) {
         Safeguards safeguards = settings.safeguards();
-        return one.mayHaveRun
-                || (fence != 0 && safeguards.has(Safeguard.FENCE_AFTER_TIMEOUT))
-                || (one.previous != null && one.previous.mayHaveRun && safeguards.has(Safeguard.LOG_BEHIND_RESENT));
+        return command.mayHaveRun
+                || (mustLogThrough != 0 && safeguards.has(Safeguard.FENCE_AFTER_TIMEOUT))
+                || (command.previous != null && command.previous.mayHaveRun && safeguards.has(Safeguard.LOG_BEHIND_RESENT));
     }
 
-    private Open oldest() {
+    private OpenCommand oldest() {
         return open.values().iterator().next();
     }
 
@@ -247,13 +247,13 @@ public final class GroupCaller implements Requester {
     @Override
     public void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step) {
         if (from.equals(target)) {
-            heardNanos = step.now().nanos();
+            lastMessageNanos = step.now().nanos();
         }
         switch (message) {
             case Answered answered -> handleReply(from, answered, step);
             case Declined declined -> handleDeclined(from, declined, step);
             case GroupMessage.Outdated outdated -> handleOutdated(outdated, step);
-            case GroupMessage.Found(var leader) -> handleKnownLeader(leader, step);
+            case GroupMessage.KnownLeader(var leader) -> handleKnownLeader(leader, step);
             case GroupMessage.Woken(var waiter) -> blocked.wake(waiter, step);
             case GroupMessage.Announced entry -> deliver(entry, step);
             // Only Paxos proposers send this message.
@@ -263,76 +263,76 @@ public final class GroupCaller implements Requester {
 
     /// Stores the reply to a command, and delivers it unless an earlier command of its connection is still open.
     private void handleReply(NodeId from, Answered answered, CallerStep step) {
-        Open one = find(answered.name());
-        if (one == null) {
+        OpenCommand command = find(answered.attemptId());
+        if (command == null) {
             return;
         }
-        one.reply = answered.reply();
-        one.served = servedBy(from, answered, Objects.requireNonNull(one.sentIn), step);
-        lastAnswered = Math.max(lastAnswered, one.number);
-        if (one.number > fence) {
-            fence = 0;
+        command.reply = answered.reply();
+        command.served = servedBy(from, answered, Objects.requireNonNull(command.departure), step);
+        lastAnswered = Math.max(lastAnswered, command.number);
+        if (command.number > mustLogThrough) {
+            mustLogThrough = 0;
         }
-        if (one.number == oldest().number) {
+        if (command.number == oldest().number) {
             noteProgress(step);
         }
-        answerInOrder(one, step);
+        answerInOrder(command, step);
     }
 
     private void handleDeclined(NodeId from, Declined declined, CallerStep step) {
-        Open one = find(declined.name());
-        if (one != null) {
-            one.mayHaveRun |= declined.mayHaveRun();
-            sendAgain(one);
-            decline(from, declined.leader(), step);
+        OpenCommand command = find(declined.attemptId());
+        if (command != null) {
+            command.mayHaveRun |= declined.mayHaveRun();
+            markForResend(command);
+            scheduleResend(from, declined.leader(), step);
         }
     }
 
     private void handleOutdated(GroupMessage.Outdated outdated, CallerStep step) {
-        Open one = find(outdated.name());
-        if (one != null) {
-            one.mayHaveRun |= outdated.mayHaveRun();
-            startAbove(outdated.start(), one, step);
+        OpenCommand command = find(outdated.attemptId());
+        if (command != null) {
+            command.mayHaveRun |= outdated.mayHaveRun();
+            raiseStartNumber(outdated.start(), command, step);
         }
     }
 
     /// Switches to the leader that another replica has named, if the target is still silent.
     private void handleKnownLeader(NodeId leader, CallerStep step) {
         if (!leader.equals(target) && step.isReachable(leader) && isSilent(step)) {
-            turnTo(leader, step);
+            switchTarget(leader, step);
         }
     }
 
-    private Served servedBy(NodeId leader, Answered answered, Departure sentIn, CallerStep step) {
+    private Served servedBy(NodeId leader, Answered answered, Departure departure, CallerStep step) {
         Served served = Served.of(leader, answered);
         long now = step.now().nanos();
-        long left = sentIn.leftNanos(now);
-        return leader.equals(self.node()) ? served : served.overLink(now - left, step.replyArrivedNanos() - left);
+        long left = departure.leftNanos(now);
+        return leader.equals(self.node()) ? served : served.withNetworkTime(now - left, step.replyArrivedNanos() - left);
     }
 
     /// Switches to a start number above `start`, which an earlier process of this node has used. A leader would not
     /// recognize a retry under the new start number. So only the refused command is resent, and only if it has
     /// certainly not run and has no open predecessor. All other open commands fail.
-    private void startAbove(long start, Open refused, CallerStep step) {
+    private void raiseStartNumber(long start, OpenCommand refused, CallerStep step) {
         refused.isSent = false;
         boolean isKept = !refused.mayHaveRun && refused.previous == null;
-        for (Open one : List.copyOf(open.values())) {
-            if (!isKept || one.number != refused.number) {
-                giveUp(one, step);
+        for (OpenCommand command : List.copyOf(open.values())) {
+            if (!isKept || command.number != refused.number) {
+                abandon(command, step);
             }
         }
         self = new Caller(self.node(), start + 1 + self.start() % START_SPREAD);
-        sendOpen(step);
+        sendUnsent(step);
     }
 
     /// Delivers the notices of a committed entry to this node's subscribers, unless they were delivered before.
     /// Duplicates occur because a new leader announces entries that its predecessor may have announced. An entry that
     /// is older than all remembered ones is dropped.
     private void deliver(GroupMessage.Announced entry, CallerStep step) {
-        Entry name = new Entry(entry.term(), entry.index());
-        boolean isNew = announced.add(name)
+        EntryId id = new EntryId(entry.term(), entry.index());
+        boolean isNew = announced.add(id)
                 && (announced.size() <= ANNOUNCED_MAX
-                        || !announced.removeFirst().equals(name));
+                        || !announced.removeFirst().equals(id));
         if (isNew || !settings.safeguards().has(Safeguard.ANNOUNCE_ONCE)) {
             entry.notices().forEach(step::deliver);
         }
@@ -340,20 +340,20 @@ public final class GroupCaller implements Requester {
 
     /// Schedules the resending of declined commands, and changes the target if another replica is more likely to
     /// lead.
-    private void decline(NodeId from, @Nullable NodeId leader, CallerStep step) {
-        if (isDeclined || !from.equals(target)) {
+    private void scheduleResend(NodeId from, @Nullable NodeId leader, CallerStep step) {
+        if (isResendPending || !from.equals(target)) {
             // A resend is already scheduled, or this is a late decline from an earlier target. Keep the target.
-            isDeclined = true;
+            isResendPending = true;
             return;
         }
-        isDeclined = true;
+        isResendPending = true;
         if (leader != null && !leader.equals(from) && step.isReachable(leader)) {
-            againNanos = step.now().nanos();
+            retryNanos = step.now().nanos();
             target = leader;
             return;
         }
-        againNanos = step.now().nanosAfterMillis(settings.pauseMillis());
-        if (++vainly % VAIN_MAX == 0) {
+        retryNanos = step.now().nanosAfterMillis(settings.retryDelayMillis());
+        if (++declineCount % DECLINES_PER_TARGET == 0) {
             // The target may be unable to become the leader.
             target = nextTarget(step);
         }
@@ -361,58 +361,58 @@ public final class GroupCaller implements Requester {
 
     /// Returns the open command that a message refers to. Returns null if the command is no longer open, or if the
     /// message refers to an attempt that no longer counts.
-    private @Nullable Open find(Name name) {
-        Open one = name.caller().equals(self) ? open.get(name.number()) : null;
-        return one != null && one.attempt == name.attempt() && one.isSent ? one : null;
+    private @Nullable OpenCommand find(AttemptId id) {
+        OpenCommand command = id.caller().equals(self) ? open.get(id.number()) : null;
+        return command != null && command.attempt == id.attempt() && command.isSent ? command : null;
     }
 
     /// Delivers the reply of `first` and the waiting replies after it, unless an earlier command of the connection is
     /// still open.
-    private void answerInOrder(Open first, CallerStep step) {
-        Open one = first;
-        while (one != null && one.previous == null && one.reply != null && one.served != null) {
-            Open next = remove(one);
-            lastLarge = Replies.weightOf(one.reply) > LARGE_ANSWER_BYTES ? Math.max(lastLarge, one.number) : lastLarge;
-            if (one.waiter != null) {
-                blocked.answered(one.call.id(), one.reply, one.served, one.mayHaveRun, step);
-            } else if (one.call.id() != RELEASE.id()) {
-                step.answer(one.call.id(), one.reply, one.served);
+    private void answerInOrder(OpenCommand first, CallerStep step) {
+        OpenCommand command = first;
+        while (command != null && command.previous == null && command.reply != null && command.served != null) {
+            OpenCommand next = remove(command);
+            lastLargeReply = Replies.weightOf(command.reply) > LARGE_REPLY_BYTES ? Math.max(lastLargeReply, command.number) : lastLargeReply;
+            if (command.waiter != null) {
+                blocked.answered(command.request.id(), command.reply, command.served, command.mayHaveRun, step);
+            } else if (command.request.id() != RELEASE.id()) {
+                step.answer(command.request.id(), command.reply, command.served);
             }
-            one = next;
+            command = next;
         }
     }
 
     /// Removes a command from the open ones.
     ///
     /// @return the next command of the same connection, or null
-    private @Nullable Open remove(Open one) {
-        open.remove(one.number);
-        if (one.next != null) {
-            one.next.previous = one.previous;
+    private @Nullable OpenCommand remove(OpenCommand command) {
+        open.remove(command.number);
+        if (command.next != null) {
+            command.next.previous = command.previous;
         } else {
-            lastOfConnection.remove(one.call.connection());
+            lastOfConnection.remove(command.request.connection());
         }
-        if (one.previous != null) {
-            one.previous.next = one.next;
-            if (one.next == null) {
-                lastOfConnection.put(one.call.connection(), one.previous);
+        if (command.previous != null) {
+            command.previous.next = command.next;
+            if (command.next == null) {
+                lastOfConnection.put(command.request.connection(), command.previous);
             }
         }
         // Unlink the command. If it is in the old generation, its reference would keep later commands from being
         // garbage collected.
-        Open next = one.next;
-        one.next = null;
+        OpenCommand next = command.next;
+        command.next = null;
         return next;
     }
 
     /// Marks a command and all later commands of its connection for resending, and discards the replies of the later
     /// ones.
-    private static void sendAgain(Open first) {
+    private static void markForResend(OpenCommand first) {
         first.isSent = false;
-        for (Open one = first.next; one != null; one = one.next) {
-            one.mayHaveRun |= one.isSent;
-            one.isSent = false;
-            one.reply = null;
+        for (OpenCommand command = first.next; command != null; command = command.next) {
+            command.mayHaveRun |= command.isSent;
+            command.isSent = false;
+            command.reply = null;
         }
     }
 
@@ -421,14 +421,14 @@ public final class GroupCaller implements Requester {
         if (step.isDelayed(target)) {
             busyNanos = step.now().nanos();
         }
-        endOverdue(step);
+        abandonOverdue(step);
         markLostForResend(step);
         if (!step.isReachable(target)) {
-            turnTo(nextTarget(step), step);
+            switchTarget(nextTarget(step), step);
         } else if (isSilent(step)) {
-            seek(step);
-        } else if (isDeclined && step.now().hasReached(againNanos)) {
-            sendOpen(step);
+            askForLeader(step);
+        } else if (isResendPending && step.now().hasReached(retryNanos)) {
+            sendUnsent(step);
         }
         blocked.tick(target, step);
         releaseLargeReply(step);
@@ -436,47 +436,47 @@ public final class GroupCaller implements Requester {
 
     /// Marks the commands for resending that have had no reply for long enough to count as lost.
     private void markLostForResend(CallerStep step) {
-        long lostNanos = LOST_AFTER * patienceNanos();
-        for (Open one : open.values()) {
-            if (step.now().nanos() - one.sinceNanos < lostNanos) {
+        long lostNanos = LOST_AFTER_TIMEOUTS * silenceTimeoutNanos();
+        for (OpenCommand command : open.values()) {
+            if (step.now().nanos() - command.sinceNanos < lostNanos) {
                 // The remaining commands are younger still.
                 break;
-            } else if (waitedNanos(one, step) >= lostNanos) {
-                one.mayHaveRun = true;
-                sendAgain(one);
-                isDeclined = true;
+            } else if (waitedNanos(command, step) >= lostNanos) {
+                command.mayHaveRun = true;
+                markForResend(command);
+                isResendPending = true;
             }
         }
     }
 
     /// Sends [#RELEASE] once the floor has passed a command with a large reply.
     private void releaseLargeReply(CallerStep step) {
-        if (lastLarge != 0 && (open.isEmpty() || oldest().number > lastLarge)) {
-            lastLarge = 0;
-            begin(RELEASE, null, LOST_AFTER * settings.patienceMillis(), step);
+        if (lastLargeReply != 0 && (open.isEmpty() || oldest().number > lastLargeReply)) {
+            lastLargeReply = 0;
+            begin(RELEASE, null, LOST_AFTER_TIMEOUTS * settings.silenceTimeoutMillis(), step);
         }
     }
 
     /// Fails the commands that have timed out. Commands time out in the order of their numbers, so the floor
     /// immediately rises above each of them.
-    private void endOverdue(CallerStep step) {
+    private void abandonOverdue(CallerStep step) {
         while (!open.isEmpty() && isOverdue(oldest(), step)) {
-            Open next = giveUp(oldest(), step);
+            OpenCommand next = abandon(oldest(), step);
             if (next != null && next.reply != null) {
                 answerInOrder(next, step);
             } else if (next != null && next.isSent) {
                 // The next command was sent with a floor that still allows the abandoned command to run.
                 next.mayHaveRun = true;
-                sendAgain(next);
-                isDeclined = true;
+                markForResend(next);
+                isResendPending = true;
             }
         }
     }
 
-    private boolean isOverdue(Open one, CallerStep step) {
+    private boolean isOverdue(OpenCommand command, CallerStep step) {
         long now = step.now().nanos();
-        long waited = Math.min(now - one.sinceNanos, now - progressNanos);
-        long timeout = one.timeoutMillis * NANOS_PER_MILLI;
+        long waited = Math.min(now - command.sinceNanos, now - progressNanos);
+        long timeout = command.timeoutMillis * NANOS_PER_MILLI;
         return waited >= timeout
                 && (now - busyNanos >= timeout || waited >= timeout + settings.busyMillisMax() * NANOS_PER_MILLI);
     }
@@ -484,44 +484,44 @@ public final class GroupCaller implements Requester {
     /// Abandons a command and reports the failure to its client.
     ///
     /// @return the next command of the same connection, or null
-    private @Nullable Open giveUp(Open one, CallerStep step) {
-        blocked.end(one.call.id());
-        if (one.call.id() != RELEASE.id()) {
-            boolean mayHaveRun = one.mayHaveRun || one.isSent;
-            fence = mayHaveRun ? lastNumber : fence;
-            step.giveUp(one.call.id(), mayHaveRun);
+    private @Nullable OpenCommand abandon(OpenCommand command, CallerStep step) {
+        blocked.end(command.request.id());
+        if (command.request.id() != RELEASE.id()) {
+            boolean mayHaveRun = command.mayHaveRun || command.isSent;
+            mustLogThrough = mayHaveRun ? lastNumber : mustLogThrough;
+            step.giveUp(command.request.id(), mayHaveRun);
         }
-        return remove(one);
+        return remove(command);
     }
 
-    private long patienceNanos() {
-        return settings.patienceMillis() * NANOS_PER_MILLI;
+    private long silenceTimeoutNanos() {
+        return settings.silenceTimeoutMillis() * NANOS_PER_MILLI;
     }
 
     /// Returns how long the latest attempt has waited for its reply, without the time that is explained by the
     /// leader's other work. Returns 0 if the command is not in flight.
-    private long waitedNanos(Open one, CallerStep step) {
+    private long waitedNanos(OpenCommand command, CallerStep step) {
         long now = step.now().nanos();
         // If a later command already has its reply, this one is not queued at a busy leader. It may be lost.
-        long restedNanos = one.number < lastAnswered && one.attempt == 1 ? progressNanos : busyNanos;
-        return one.isSent && one.reply == null ? Math.min(now - one.sentNanos, now - restedNanos) : 0;
+        long countedFromNanos = command.number < lastAnswered && command.attempt == 1 ? progressNanos : busyNanos;
+        return command.isSent && command.reply == null ? Math.min(now - command.sentNanos, now - countedFromNanos) : 0;
     }
 
     /// Returns whether the target has sent nothing for the silence timeout, although a command has been waiting for
     /// that long.
     private boolean isSilent(CallerStep step) {
-        return step.now().nanos() - heardNanos >= patienceNanos()
-                && open.values().stream().anyMatch(one -> waitedNanos(one, step) >= patienceNanos());
+        return step.now().nanos() - lastMessageNanos >= silenceTimeoutNanos()
+                && open.values().stream().anyMatch(command -> waitedNanos(command, step) >= silenceTimeoutNanos());
     }
 
     /// Asks the other replicas which node leads. The commands are not sent to them, because commands can be large and
     /// the target may only be busy executing them.
-    private void seek(CallerStep step) {
-        if (step.now().hasReached(againNanos)) {
-            againNanos = step.now().nanosAfterMillis(settings.pauseMillis());
+    private void askForLeader(CallerStep step) {
+        if (step.now().hasReached(retryNanos)) {
+            retryNanos = step.now().nanosAfterMillis(settings.retryDelayMillis());
             members.stream()
                     .filter(member -> !member.equals(target) && step.isReachable(member))
-                    .forEach(member -> step.send(member, new GroupMessage.Seek()));
+                    .forEach(member -> step.send(member, new GroupMessage.AskLeader()));
         }
     }
 
@@ -538,24 +538,24 @@ public final class GroupCaller implements Requester {
     }
 
     /// Changes the target, and sends it all open commands that have no reply.
-    private void turnTo(NodeId next, CallerStep step) {
+    private void switchTarget(NodeId next, CallerStep step) {
         target = next;
-        heardNanos = step.now().nanos();
-        for (Open one : open.values()) {
-            if (one.isSent && one.reply == null) {
-                one.mayHaveRun = true;
-                sendAgain(one);
+        lastMessageNanos = step.now().nanos();
+        for (OpenCommand command : open.values()) {
+            if (command.isSent && command.reply == null) {
+                command.mayHaveRun = true;
+                markForResend(command);
             }
         }
-        sendOpen(step);
+        sendUnsent(step);
     }
 
     /// Sends all commands that wait to be sent or resent.
-    private void sendOpen(CallerStep step) {
-        isDeclined = false;
-        for (Open one : open.values()) {
-            if (!one.isSent) {
-                send(one, step);
+    private void sendUnsent(CallerStep step) {
+        isResendPending = false;
+        for (OpenCommand command : open.values()) {
+            if (!command.isSent) {
+                send(command, step);
             }
         }
     }

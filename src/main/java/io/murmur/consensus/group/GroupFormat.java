@@ -6,12 +6,12 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.consensus.group.GroupMessage.Answered;
 import io.murmur.consensus.group.GroupMessage.AskRows;
 import io.murmur.consensus.group.GroupMessage.Declined;
-import io.murmur.consensus.group.GroupMessage.End;
-import io.murmur.consensus.group.GroupMessage.Found;
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.SnapshotEnd;
+import io.murmur.consensus.group.GroupMessage.KnownLeader;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.group.GroupMessage.Page;
 import io.murmur.consensus.group.GroupMessage.Range;
-import io.murmur.consensus.group.GroupMessage.Seek;
+import io.murmur.consensus.group.GroupMessage.AskLeader;
 import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.consensus.group.GroupMessage.Watched;
 import io.murmur.engine.keyspace.Client;
@@ -39,9 +39,9 @@ public final class GroupFormat {
     private static final int DECLINED = 3;
     private static final int ASK_ROWS = 4;
     private static final int PAGE = 5;
-    private static final int SEEK = 6;
-    private static final int FOUND = 7;
-    private static final int OF_AUDIT = 8;
+    private static final int ASK_LEADER = 6;
+    private static final int KNOWN_LEADER = 7;
+    private static final int AUDIT = 8;
     private static final int WOKEN = 9;
     private static final int ANNOUNCED = 10;
     private static final int ANSWERED_IN_DETAIL = 11;
@@ -66,9 +66,9 @@ public final class GroupFormat {
             case GroupMessage.Woken(var waiter) -> out.u8(WOKEN).varint(waiter);
             case GroupMessage.Announced(var index, var term, var notices) ->
                 Notice.write(notices, out.u8(ANNOUNCED).varint(index).varint(term));
-            case Answered(var name, var reply, var micros, var queued, var ran) -> {
+            case Answered(var attemptId, var reply, var micros, var queued, var ran) -> {
                 boolean isDetailed = queued != 0 || ran != 0;
-                writeName(isDetailed ? ANSWERED_IN_DETAIL : ANSWERED, name, out);
+                writeHeader(isDetailed ? ANSWERED_IN_DETAIL : ANSWERED, attemptId, out);
                 ReplyFormat.write(reply, out);
                 out.varint(micros);
                 if (isDetailed) {
@@ -76,39 +76,39 @@ public final class GroupFormat {
                 }
             }
             case GroupMessage.Decided decided -> writeDecided(decided, out);
-            case GroupMessage.Outdated(var name, var mayHaveRun, var start) -> {
+            case GroupMessage.Outdated(var attemptId, var mayHaveRun, var start) -> {
                 // Encoded as a reply to attempt 0, which earlier releases ignore. The sign carries mayHaveRun.
-                writeName(ANSWERED, new Name(name.caller(), name.number(), 0), out);
+                writeHeader(ANSWERED, new AttemptId(attemptId.caller(), attemptId.number(), 0), out);
                 ReplyFormat.write(Reply.number(mayHaveRun ? -start : start), out);
-                out.varint(name.attempt());
+                out.varint(attemptId.attempt());
             }
-            case Declined(var name, var mayHaveRun, var leader) -> {
-                writeName(DECLINED, name, out);
+            case Declined(var attemptId, var mayHaveRun, var leader) -> {
+                writeHeader(DECLINED, attemptId, out);
                 out.u8((mayHaveRun ? MAY_HAVE_RUN : 0) | (leader != null ? HAS_LEADER : 0));
                 if (leader != null) {
                     out.i64(leader.bits());
                 }
             }
-            case AskRows(var term, var isMember, var fetch, var since, var taken) ->
+            case AskRows(var term, var isMember, var transferId, var since, var appliedPage) ->
                 out.u8(ASK_ROWS)
                         .varint(term)
                         .u8(isMember ? 1 : 0)
-                        .i64(fetch)
+                        .i64(transferId)
                         .varint(since)
-                        .varint(taken);
+                        .varint(appliedPage);
             case Page page -> writePage(page, out);
             case GroupMessage.InDoubt(var header, var isBlocked) -> {
                 header.writeTo(out.u8(IN_DOUBT));
                 out.u8(isBlocked ? 1 : 0);
             }
-            case Seek() -> out.u8(SEEK);
-            case Found(var leader) -> out.u8(FOUND).i64(leader.bits());
-            case GroupMessage.OfAudit audit -> AuditFormat.write(audit, out.u8(OF_AUDIT));
+            case AskLeader() -> out.u8(ASK_LEADER);
+            case KnownLeader(var leader) -> out.u8(KNOWN_LEADER).i64(leader.bits());
+            case GroupMessage.AuditMessage audit -> AuditFormat.write(audit, out.u8(AUDIT));
         }
     }
 
     private static void writeDecided(GroupMessage.Decided decided, BytesWriter out) {
-        writeName(DECIDED, decided.name(), out);
+        writeHeader(DECIDED, decided.attemptId(), out);
         ReplyFormat.write(decided.reply(), out);
         out.varint(decided.micros()).varint(decided.ranMicros());
         out.varint(decided.readMicros()).varint(decided.prepareMicros()).varint(decided.acceptMicros());
@@ -118,8 +118,8 @@ public final class GroupFormat {
         Client client = submit.client();
         GroupMessage.Waiter waiter = submit.waiter();
         boolean hasUser = !client.userRules().isEmpty();
-        writeName(SUBMIT, submit.name(), out);
-        out.varint(submit.name().number() - submit.floor()).varint(submit.after());
+        writeHeader(SUBMIT, submit.attemptId(), out);
+        out.varint(submit.attemptId().number() - submit.floor()).varint(submit.after());
         out.u8((submit.mayHaveRun() ? MAY_HAVE_RUN : 0)
                 | (submit.operation() instanceof GroupOperation.Transaction ? IS_TRANSACTION : 0)
                 | (submit.operation() instanceof TransactionStep ? IS_STEP : 0)
@@ -164,7 +164,7 @@ public final class GroupFormat {
     }
 
     private static void writePage(Page page, BytesWriter out) {
-        out.u8(PAGE).varint(page.term()).i64(page.fetch()).varint(page.number()).varint(page.previous());
+        out.u8(PAGE).varint(page.term()).i64(page.transferId()).varint(page.number()).varint(page.previous());
         Range range = page.range();
         out.u8(range == null ? 0 : 1);
         if (range != null) {
@@ -172,8 +172,8 @@ public final class GroupFormat {
             writeKey(range.upTo(), out);
             out.varint(range.rows().size());
             range.rows().forEach(one -> writeRow(one.row(), out.bytes(one.key().bytes())));
-            out.varint(range.same().size());
-            range.same().forEach(key -> out.bytes(key.bytes()));
+            out.varint(range.unchangedKeys().size());
+            range.unchangedKeys().forEach(key -> out.bytes(key.bytes()));
         }
         out.varint(page.changes().size());
         page.changes().forEach((key, row) -> {
@@ -182,7 +182,7 @@ public final class GroupFormat {
                 writeRow(row, out);
             }
         });
-        End end = page.end();
+        SnapshotEnd end = page.end();
         out.u8(end == null ? 0 : 1);
         if (end != null) {
             end.results()
@@ -201,7 +201,7 @@ public final class GroupFormat {
 
     private static Page readPage(BytesReader in) {
         long term = in.varint();
-        long fetch = in.i64();
+        long transferId = in.i64();
         long number = in.varint();
         long previous = in.varint();
         Range range = in.u8() == 0 ? null : readRange(in);
@@ -211,8 +211,8 @@ public final class GroupFormat {
             Key key = Key.ofOwned(in.bytes());
             changes.put(key, in.u8() == 0 ? null : readRow(in));
         }
-        End end = in.u8() == 0 ? null : new End(in.varint(), in.varint(), in.i64(), ResultMemory.readFrom(in));
-        return new Page(term, fetch, number, previous, range, changes, end);
+        SnapshotEnd end = in.u8() == 0 ? null : new SnapshotEnd(in.varint(), in.varint(), in.i64(), ResultMemory.readFrom(in));
+        return new Page(term, transferId, number, previous, range, changes, end);
     }
 
     private static Range readRange(BytesReader in) {
@@ -232,10 +232,10 @@ public final class GroupFormat {
     }
 
     /// Writes the message type and the id of the attempt.
-    private static void writeName(int kind, Name name, BytesWriter out) {
+    private static void writeHeader(int kind, AttemptId attemptId, BytesWriter out) {
         out.u8(kind);
-        name.caller().writeTo(out);
-        out.varint(name.number()).varint(name.attempt());
+        attemptId.caller().writeTo(out);
+        out.varint(attemptId.number()).varint(attemptId.attempt());
     }
 
     static void write(Request command, BytesWriter out) {
@@ -253,43 +253,43 @@ public final class GroupFormat {
             case WOKEN -> new GroupMessage.Woken(in.varint());
             case ANNOUNCED -> new GroupMessage.Announced(in.varint(), in.varint(), Notice.read(in));
             case IN_DOUBT -> new GroupMessage.InDoubt(TransactionHeader.readFrom(in), in.u8() != 0);
-            case SEEK -> new Seek();
-            case FOUND -> new Found(new NodeId(in.i64()));
-            case OF_AUDIT -> AuditFormat.read(in);
-            default -> readNamed(kind, in);
+            case ASK_LEADER -> new AskLeader();
+            case KNOWN_LEADER -> new KnownLeader(new NodeId(in.i64()));
+            case AUDIT -> AuditFormat.read(in);
+            default -> readWithAttemptId(kind, in);
         };
     }
 
     /// Decodes the rest of a message that starts with the id of an attempt.
-    private static GroupMessage readNamed(int kind, BytesReader in) {
-        Name name = new Name(Caller.readFrom(in), in.varint(), in.count(Integer.MAX_VALUE));
+    private static GroupMessage readWithAttemptId(int kind, BytesReader in) {
+        AttemptId attemptId = new AttemptId(Caller.readFrom(in), in.varint(), in.count(Integer.MAX_VALUE));
         return switch (kind) {
-            case SUBMIT -> readSubmit(name, in);
+            case SUBMIT -> readSubmit(attemptId, in);
             case ANSWERED ->
-                name.attempt() == 0 ? readOutdated(name, in) : new Answered(name, ReplyFormat.read(in), in.varint());
-            case ANSWERED_IN_DETAIL -> new Answered(name, ReplyFormat.read(in), in.varint(), in.varint(), in.varint());
+                attemptId.attempt() == 0 ? readOutdated(attemptId, in) : new Answered(attemptId, ReplyFormat.read(in), in.varint());
+            case ANSWERED_IN_DETAIL -> new Answered(attemptId, ReplyFormat.read(in), in.varint(), in.varint(), in.varint());
             case DECIDED ->
                 new GroupMessage.Decided(
-                        name, ReplyFormat.read(in), in.varint(), in.varint(), in.varint(), in.varint(), in.varint());
+                        attemptId, ReplyFormat.read(in), in.varint(), in.varint(), in.varint(), in.varint(), in.varint());
             case DECLINED -> {
                 int flags = in.u8();
                 @Nullable NodeId leader = (flags & HAS_LEADER) != 0 ? new NodeId(in.i64()) : null;
-                yield new Declined(name, (flags & MAY_HAVE_RUN) != 0, leader);
+                yield new Declined(attemptId, (flags & MAY_HAVE_RUN) != 0, leader);
             }
             default -> throw new MalformedBytes("unknown type of group message: " + kind);
         };
     }
 
-    private static GroupMessage readOutdated(Name name, BytesReader in) {
-        if (!(ReplyFormat.read(in) instanceof Reply.Whole(var start))) {
+    private static GroupMessage readOutdated(AttemptId attemptId, BytesReader in) {
+        if (!(ReplyFormat.read(in) instanceof Reply.Int(var start))) {
             throw new MalformedBytes("the reply to attempt 0 contains no start number");
         }
-        Name attempt = new Name(name.caller(), name.number(), in.count(Integer.MAX_VALUE));
+        AttemptId attempt = new AttemptId(attemptId.caller(), attemptId.number(), in.count(Integer.MAX_VALUE));
         return new GroupMessage.Outdated(attempt, start < 0, Math.abs(start));
     }
 
-    private static Submit readSubmit(Name name, BytesReader in) {
-        long floor = name.number() - in.varint();
+    private static Submit readSubmit(AttemptId attemptId, BytesReader in) {
+        long floor = attemptId.number() - in.varint();
         long after = in.varint();
         int flags = in.u8();
         int database = in.count(Integer.MAX_VALUE);
@@ -301,7 +301,7 @@ public final class GroupFormat {
                 (flags & HAS_WAITER) == 0 ? null : new GroupMessage.Waiter(in.varint(), in.varint());
         long writer = (flags & HAS_WRITER) == 0 ? 0 : in.i64();
         return new Submit(
-                name,
+                attemptId,
                 floor,
                 after,
                 (flags & MAY_HAVE_RUN) != 0,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// | purpose | request | replies |
 /// |---|---|---|
 /// | executing a command | [Submit] | [Answered], [Decided], [Declined], [Outdated] |
-/// | finding the leader | [Seek] | [Found] |
+/// | finding the leader | [AskLeader] | [KnownLeader] |
 /// | transferring a snapshot | [AskRows] | [Page] |
 /// | comparing replicas | [AskDigests], [AskHeld] | [Digests], [Held] |
 ///
@@ -28,7 +28,7 @@ public sealed interface GroupMessage extends Message {
     ///
     /// @param number the caller's sequence number for the command, starting at 1
     /// @param attempt the number of times that the command has been sent, starting at 1
-    record Name(Caller caller, long number, int attempt) {}
+    record AttemptId(Caller caller, long number, int attempt) {}
 
     /// A key that must not have changed since a `WATCH`.
     ///
@@ -49,7 +49,7 @@ public sealed interface GroupMessage extends Message {
     ///     the command even if it changes nothing
     /// @param waiter the client to wake if the command blocks, or null if no client waits
     record Submit(
-            Name name,
+            AttemptId attemptId,
             long floor,
             long after,
             boolean mayHaveRun,
@@ -67,9 +67,9 @@ public sealed interface GroupMessage extends Message {
     /// @param queuedMicros the part of `micros` in which the command waited, see [Served]. It is 0, like `ranMicros`,
     ///     while the cluster has nodes of earlier releases
     /// @param ranMicros the part of `micros` in which the command was executed
-    record Answered(Name name, Reply reply, long micros, long queuedMicros, long ranMicros) implements ToCaller {
-        public Answered(Name name, Reply reply, long micros) {
-            this(name, reply, micros, 0, 0);
+    record Answered(AttemptId attemptId, Reply reply, long micros, long queuedMicros, long ranMicros) implements ToCaller {
+        public Answered(AttemptId attemptId, Reply reply, long micros) {
+            this(attemptId, reply, micros, 0, 0);
         }
     }
 
@@ -77,21 +77,21 @@ public sealed interface GroupMessage extends Message {
     ///
     /// @param micros the total time that the command spent at the proposer. The other times are parts of it
     record Decided(
-            Name name, Reply reply, long micros, long ranMicros, long readMicros, long prepareMicros, long acceptMicros)
+            AttemptId attemptId, Reply reply, long micros, long ranMicros, long readMicros, long prepareMicros, long acceptMicros)
             implements ToCaller {}
 
     /// Tells a caller to resend its command, because this replica is not the leader or cannot accept the command yet.
     ///
     /// @param mayHaveRun whether this attempt may have taken effect, or may still take effect
     /// @param leader the leader as far as the replica knows, or null if it knows none
-    record Declined(Name name, boolean mayHaveRun, @Nullable NodeId leader) implements ToCaller {}
+    record Declined(AttemptId attemptId, boolean mayHaveRun, @Nullable NodeId leader) implements ToCaller {}
 
     /// Refuses a command because an earlier process of the caller's node had a higher start number. This happens if
     /// the clocks were ahead when that process started, and the node has lost its disk since.
     ///
     /// @param mayHaveRun whether a duplicate of this attempt may have been executed
     /// @param start the start number that the caller must exceed
-    record Outdated(Name name, boolean mayHaveRun, long start) implements ToCaller {}
+    record Outdated(AttemptId attemptId, boolean mayHaveRun, long start) implements ToCaller {}
 
     /// Tells a caller to retry a blocking command.
     ///
@@ -114,24 +114,24 @@ public sealed interface GroupMessage extends Message {
     record InDoubt(TransactionHeader header, boolean isBlocked) implements GroupMessage {}
 
     /// Asks a replica which node leads. A caller sends it when the leader does not reply to its commands.
-    record Seek() implements GroupMessage {}
+    record AskLeader() implements GroupMessage {}
 
-    /// The reply to [Seek].
-    record Found(NodeId leader) implements ToCaller {}
+    /// The reply to [AskLeader].
+    record KnownLeader(NodeId leader) implements ToCaller {}
 
     /// Asks the leader for the next page of a snapshot. A replica needs a snapshot if it lacks log entries that the
     /// leader has discarded, or if its disk has lost data.
     ///
     /// @param isMember false if the replica's disk may have lost votes or entries, see [SnapshotSender]
-    /// @param fetch a random id of the transfer. It keeps the replica from accepting a page that was meant for an
+    /// @param transferId a random id of the transfer. It keeps the replica from accepting a page that was meant for an
     ///     earlier state of its disk
     /// @param since the log index up to which the replica's rows are already complete, or 0 if it may have no rows
-    /// @param taken the number of the last page that the replica has applied, or 0 before the first page
-    record AskRows(long term, boolean isMember, long fetch, long since, long taken) implements GroupMessage {}
+    /// @param appliedPage the number of the last page that the replica has applied, or 0 before the first page
+    record AskRows(long term, boolean isMember, long transferId, long since, long appliedPage) implements GroupMessage {}
 
     /// One page of a snapshot, with rows in their current state at the leader.
     ///
-    /// @param fetch the id of the transfer, copied from the [AskRows]
+    /// @param transferId the id of the transfer, copied from the [AskRows]
     /// @param number the number of this page, which is higher than that of earlier pages
     /// @param previous the number of the page that the replica applied last. This page has the changes since then
     /// @param range the next range of rows, or null if this page has only changes
@@ -139,12 +139,12 @@ public sealed interface GroupMessage extends Message {
     /// @param end the state that is not in any row if this page completes the snapshot, and otherwise null
     record Page(
             long term,
-            long fetch,
+            long transferId,
             long number,
             long previous,
             @Nullable Range range,
             SortedMap<Key, @Nullable Row> changes,
-            @Nullable End end)
+            @Nullable SnapshotEnd end)
             implements GroupMessage {
 
         public Page {
@@ -157,12 +157,12 @@ public sealed interface GroupMessage extends Message {
     /// @param after the key after which the range starts, or null if it starts at the first key
     /// @param upTo the last key of the range, or null if the range has no upper bound
     /// @param rows the rows that have changed since the replica's last entry
-    /// @param same the keys of the unchanged rows
-    record Range(@Nullable Key after, @Nullable Key upTo, List<KeyedRow> rows, List<Key> same) {
+    /// @param unchangedKeys the keys of the unchanged rows
+    record Range(@Nullable Key after, @Nullable Key upTo, List<KeyedRow> rows, List<Key> unchangedKeys) {
 
         public Range {
             rows = List.copyOf(rows);
-            same = List.copyOf(same);
+            unchangedKeys = List.copyOf(unchangedKeys);
         }
     }
 
@@ -172,20 +172,20 @@ public sealed interface GroupMessage extends Message {
     /// @param indexTerm the term of that entry
     /// @param wallMillis the group's time as of that entry
     /// @param results the logged replies as of that entry
-    record End(long index, long indexTerm, long wallMillis, ResultMemory results) {}
+    record SnapshotEnd(long index, long indexTerm, long wallMillis, ResultMemory results) {}
 
     /// A message for comparing replicas. Each replica replies by itself, whether or not it is the leader.
-    sealed interface OfAudit extends GroupMessage {}
+    sealed interface AuditMessage extends GroupMessage {}
 
     /// Asks a replica for the digests of one page of its rows. A row that changes during the read may appear in its
     /// old or its new state.
     ///
-    /// @param question the id of the request, which the reply repeats
+    /// @param requestId the id of the request, which the reply repeats
     /// @param after the key after which the page starts, or null for the first page
-    record AskDigests(long question, @Nullable Key after) implements OfAudit {}
+    record AskDigests(long requestId, @Nullable Key after) implements AuditMessage {}
 
     /// Asks a replica for the contents of some keys, all as of the same log entry.
-    record AskHeld(long question, List<Key> keys) implements OfAudit {
+    record AskHeld(long requestId, List<Key> keys) implements AuditMessage {
 
         public AskHeld {
             keys = List.copyOf(keys);
@@ -193,19 +193,19 @@ public sealed interface GroupMessage extends Message {
     }
 
     /// A replica's reply to the node that compares the replicas.
-    sealed interface ToAuditor extends OfAudit {
+    sealed interface ToAuditor extends AuditMessage {
 
-        long question();
+        long requestId();
 
-        Standing standing();
+        ReplicaStatus status();
     }
 
     /// The reply to [AskDigests].
     ///
     /// @param upTo the last key that the page covers, or null if there are no more keys
     record Digests(
-            long question,
-            Standing standing,
+            long requestId,
+            ReplicaStatus status,
             List<RowDigest> rows,
             @Nullable Key upTo) implements ToAuditor {
 
@@ -217,7 +217,7 @@ public sealed interface GroupMessage extends Message {
     /// The reply to [AskHeld].
     ///
     /// @param rows the rows of the first requested keys: as many as fit into a message, but at least one
-    record Held(long question, Standing standing, List<HeldRow> rows) implements ToAuditor {
+    record Held(long requestId, ReplicaStatus status, List<HeldRow> rows) implements ToAuditor {
 
         public Held {
             rows = List.copyOf(rows);
@@ -239,7 +239,7 @@ public sealed interface GroupMessage extends Message {
     /// @param applied the index of the last entry that the replica's rows include
     /// @param leader the leader as far as the replica knows, or null if it knows none. A leader names itself only
     ///     after it has applied every entry that was acknowledged to a client
-    record Standing(
+    record ReplicaStatus(
             long applied, Condition condition, @Nullable NodeId leader) {}
 
     /// The fingerprint of a row.

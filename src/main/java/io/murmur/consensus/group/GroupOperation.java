@@ -41,9 +41,9 @@ public sealed interface GroupOperation
 
         /// Creates a `WATCH` for keys that are all in the same database.
         public static Watch of(List<Key> keys) {
-            Stream<byte[]> words = Stream.concat(
+            Stream<byte[]> arguments = Stream.concat(
                     Stream.of(Value.of("WATCH").bytes()), keys.stream().map(Key::name));
-            return new Watch(Request.ofBytes(words.toArray(byte[][]::new)));
+            return new Watch(Request.ofBytes(arguments.toArray(byte[][]::new)));
         }
     }
 
@@ -81,8 +81,8 @@ public sealed interface GroupOperation
             case TransactionStep.Read read -> read.part().commands();
             case FlushStep step -> List.of(step.asCommand());
             case TransactionStep _ -> List.of();
-            case CrossGroup across ->
-                across.keyed().stream().map(CrossGroup.Keyed::command).toList();
+            case CrossGroup crossGroup ->
+                crossGroup.keyed().stream().map(CrossGroup.KeyedCommand::command).toList();
             case ListKeys(var from, var limit, var database) ->
                 List.of(Request.of("KV.LIST", Long.toString(from), Long.toString(limit), Long.toString(database)));
             case CountKeys(var from, var rows, var databases) ->

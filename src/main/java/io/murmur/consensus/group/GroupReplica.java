@@ -3,7 +3,7 @@ package io.murmur.consensus.group;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupMessage.AskRows;
 import io.murmur.consensus.group.GroupMessage.Declined;
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.group.GroupMessage.Page;
 import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.consensus.raft.LogEntry;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupReplica {
 
     /// The most keys that background expiry deletes in one entry.
-    private static final int EXPIRED_MAX = 1_000;
+    private static final int EXPIRED_KEYS_MAX = 1_000;
 
     /// The delay with which a follower searches for expired keys. The search also cleans up the index of expiry
     /// times. The delay keeps that work from slowing the follower's acknowledgements while the leader deletes many
@@ -54,7 +54,7 @@ public final class GroupReplica {
     /// The time of the last batch that this replica has applied, see [LogTime].
     private long wallMillis;
     /// The highest value that `wallMillis` has had in this process.
-    private long greatestMillis;
+    private long maxWallMillis;
     /// The current or most recent snapshot transfer to this replica, or null.
     private @Nullable SnapshotReceiver snapshot;
     /// The state of the current term while this replica is the leader, and otherwise null.
@@ -92,7 +92,7 @@ public final class GroupReplica {
 
     private void noteTime(long millis) {
         wallMillis = millis;
-        greatestMillis = Math.max(greatestMillis, millis);
+        maxWallMillis = Math.max(maxWallMillis, millis);
     }
 
     public boolean isLeader() {
@@ -100,18 +100,18 @@ public final class GroupReplica {
     }
 
     /// Returns this replica's progress and condition, for comparing it with other replicas.
-    public GroupMessage.Standing standing() {
-        boolean isWhole = raft.isMember() && !raft.needsSnapshot() && !hasSnapshot();
-        return new GroupMessage.Standing(
+    public GroupMessage.ReplicaStatus status() {
+        boolean isComplete = raft.isMember() && !raft.needsSnapshot() && !hasSnapshot();
+        return new GroupMessage.ReplicaStatus(
                 applied,
-                isWhole ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING,
+                isComplete ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING,
                 raft.isLeader() && !raft.isReady() ? null : raft.leader());
     }
 
     /// Returns the latest time of any batch that this replica has or has had, committed or not. Returns 0 if there is
     /// no such batch.
     public long newestMillis() {
-        long newest = greatestMillis;
+        long newest = maxWallMillis;
         for (long index = Math.max(applied, raft.baseIndex()) + 1; index <= raft.lastIndex(); index++) {
             newest = Math.max(newest, Change.wallMillisOf(raft.entry(index).payload()));
         }
@@ -128,7 +128,7 @@ public final class GroupReplica {
     /// snapshot if the checkpoint includes it, and otherwise compacts the log.
     public void checkpointed(long index, GroupStep step) {
         SnapshotReceiver current = snapshot;
-        GroupMessage.End end = current == null ? null : current.end();
+        GroupMessage.SnapshotEnd end = current == null ? null : current.end();
         if (current != null && end != null && index >= end.index()) {
             current.stored();
             raft.installSnapshot(end.index(), end.indexTerm(), step);
@@ -145,12 +145,12 @@ public final class GroupReplica {
     /// Continues after the first `mark` records of this replica's log have reached the disk.
     public void synced(long mark, GroupStep step) {
         raft.synced(mark, step);
-        react(step);
+        advance(step);
     }
 
     public void receive(NodeId from, RaftMessage message, GroupStep step) {
         raft.receive(from, message, step);
-        react(step);
+        advance(step);
     }
 
     public boolean needsTicks(GroupStep step) {
@@ -166,12 +166,12 @@ public final class GroupReplica {
             if (snapshot == null || (snapshot.term != raft.term() && !hasSnapshot())) {
                 snapshot = new SnapshotReceiver(raft.term(), random.nextLong(), rows, settings.safeguards(), step);
             }
-            if (!raft.isCopied() || step.mayCopy() || !snapshot.mayRest(step)) {
-                boolean isMember = raft.asksForSnapshot(step);
+            if (!raft.isBeingCopied() || step.mayCopy() || !snapshot.mayPause(step)) {
+                boolean isMember = raft.prepareSnapshotRequest(step);
                 snapshot.tick(leader, isMember, isMember ? applied : 0, step);
             }
         }
-        react(step);
+        advance(step);
     }
 
     /// Adopts the group's replicas from a new partition map, see [RaftReplica#follow].
@@ -181,20 +181,20 @@ public final class GroupReplica {
             endBatch(step);
         }
         raft.follow(replicas, step);
-        react(step);
+        advance(step);
     }
 
     /// Returns whether a move of the group may proceed to its next stage, see [RaftReplica#hasCaughtUp].
     public boolean hasCaughtUp(GroupStep step) {
-        boolean has = raft.hasCaughtUp(step);
-        react(step);
-        return has;
+        boolean hasCaughtUp = raft.hasCaughtUp(step);
+        advance(step);
+        return hasCaughtUp;
     }
 
     /// Asks the leader for the entries that this replica has missed, see [RaftReplica#seekLeader].
     public void seekLeader(boolean mayStand, GroupStep step) {
         raft.seekLeader(mayStand, step);
-        react(step);
+        advance(step);
     }
 
     /// Asks the other replicas to elect a leader, see [RaftReplica#urgeElection].
@@ -214,34 +214,34 @@ public final class GroupReplica {
     /// Returns the reply of a node that has no replica of the group. The reply says that the command may have run,
     /// because the node may still have had a replica when a duplicate of the message arrived.
     public static Declined notHere(Submit submit) {
-        return new Declined(submit.name(), true, null);
+        return new Declined(submit.attemptId(), true, null);
     }
 
     /// Starts a recovery from the loss of a majority, see [RaftReplica#recover].
-    public void recover(Set<NodeId> left) {
-        raft.recover(left);
+    public void recover(Set<NodeId> remaining) {
+        raft.recover(remaining);
     }
 
     /// Records a recovery that has already filled this node, see [RaftReplica#recovered].
-    public void recovered(Set<NodeId> left) {
-        raft.recovered(left);
+    public void recovered(Set<NodeId> remaining) {
+        raft.recovered(remaining);
     }
 
     /// Handles another replica's request for a snapshot page. Ignores the request unless this replica leads in the
     /// request's term.
-    public void supply(NodeId from, AskRows ask, GroupStep step) {
+    public void handleSnapshotRequest(NodeId from, AskRows ask, GroupStep step) {
         if (leaderTerm != null && ask.term() == leaderTerm.term()) {
-            leaderTerm.supply(from, ask, step);
-            react(step);
+            leaderTerm.handleSnapshotRequest(from, ask, step);
+            advance(step);
         }
     }
 
     /// Applies a snapshot page that this replica has requested.
-    public void take(Page page, GroupStep step) {
+    public void applySnapshotPage(Page page, GroupStep step) {
         SnapshotReceiver current = snapshot;
         if (current != null && raft.needsSnapshot() && current.term == raft.term()) {
-            current.take(page, step);
-            GroupMessage.End end = current.end();
+            current.apply(page, step);
+            GroupMessage.SnapshotEnd end = current.end();
             if (end != null) {
                 applied = end.index();
                 appliedTerm = end.indexTerm();
@@ -261,35 +261,35 @@ public final class GroupReplica {
     /// Handles a command from a caller. The leader executes it, and any other replica declines it. A duplicate of an
     /// earlier attempt is dropped.
     public void submit(Submit submit, GroupStep step) {
-        Name name = submit.name();
+        AttemptId attemptId = submit.attemptId();
         if (!seen.add(submit)) {
-            GroupMessage.Outdated outdated = seen.outdated(name);
+            GroupMessage.Outdated outdated = seen.outdated(attemptId);
             if (outdated != null) {
-                step.send(name.caller().node(), outdated);
+                step.send(attemptId.caller().node(), outdated);
             }
             return;
         }
         if (leaderTerm != null && raft.isLeader()) {
             leaderTerm.submit(submit, step);
         } else {
-            raft.want(submit.mayHaveRun(), step);
-            step.send(name.caller().node(), new Declined(name, false, raft.leader()));
+            raft.requireLeader(submit.mayHaveRun(), step);
+            step.send(attemptId.caller().node(), new Declined(attemptId, false, raft.leader()));
         }
     }
 
     /// Handles a caller's report that the leader has been silent. Probes the leader or starts an election, and
     /// replies with the leader if one is known.
-    public void seek(NodeId from, GroupStep step) {
-        raft.want(true, step);
+    public void handleLeaderQuery(NodeId from, GroupStep step) {
+        raft.requireLeader(true, step);
         NodeId leader = raft.leader();
         if (leader != null) {
-            step.send(from, new GroupMessage.Found(leader));
+            step.send(from, new GroupMessage.KnownLeader(leader));
         }
     }
 
     /// Returns whether any command waits for rows from disk or for a lock.
-    public boolean isHolding() {
-        return leaderTerm != null && leaderTerm.isHolding();
+    public boolean hasHeldCommands() {
+        return leaderTerm != null && leaderTerm.hasHeldCommands();
     }
 
     /// Returns whether a command waits for a page of rows from disk.
@@ -302,7 +302,7 @@ public final class GroupReplica {
         if (leaderTerm != null) {
             leaderTerm.loaded(step);
         }
-        react(step);
+        advance(step);
     }
 
     /// Deletes expired keys that no command has looked up. Must be called periodically on every replica. Only the
@@ -312,7 +312,7 @@ public final class GroupReplica {
         if (leaderTerm != null && !leaderTerm.mayExpire(step)) {
             return;
         }
-        long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
+        long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.environment());
         if (leaderTerm != null) {
             expireAsLeader(leaderTerm, nowMillis, step);
         } else {
@@ -321,10 +321,10 @@ public final class GroupReplica {
     }
 
     private void expireAsLeader(LeaderTerm leading, long nowMillis, GroupStep step) {
-        List<Key> ended = rows.endedBy(nowMillis, EXPIRED_MAX);
-        if (!ended.isEmpty()) {
-            leading.expire(ended, step);
-            react(step);
+        List<Key> expired = rows.expiredBy(nowMillis, EXPIRED_KEYS_MAX);
+        if (!expired.isEmpty()) {
+            leading.expire(expired, step);
+            advance(step);
         }
         hasWantedLeader = false;
     }
@@ -332,14 +332,14 @@ public final class GroupReplica {
     /// Makes sure that the group gets a leader if it has expired keys or orphaned locks.
     private void expireAsFollower(long nowMillis, GroupStep step) {
         long lagMillis = followsReachableLeader(step) ? FOLLOWER_LAG_MILLIS : 0;
-        boolean wantsLeader = !rows.endedBy(nowMillis - lagMillis, 1).isEmpty() || hasOrphanedLocks(step);
+        boolean wantsLeader = !rows.expiredBy(nowMillis - lagMillis, 1).isEmpty() || hasOrphanedLocks(step);
         if (wantsLeader) {
             if (hasWantedLeader && raft.leader() == null) {
                 // This replica may lack entries and be unable to win, while the others see no need for a leader.
                 raft.urgeElection(step);
             }
-            raft.want(false, step);
-            react(step);
+            raft.requireLeader(false, step);
+            advance(step);
         }
         hasWantedLeader = wantsLeader && raft.leader() == null;
     }
@@ -354,23 +354,23 @@ public final class GroupReplica {
     private boolean hasOrphanedLocks(GroupStep step) {
         return !followsReachableLeader(step)
                 && !raft.isLeader()
-                && settings.surroundings().mayShareTransactions()
+                && settings.environment().mayShareTransactions()
                 && LockTable.hasOpen(rows);
     }
 
     /// Ends the open batch: appends its changes to the log as one entry, and sends the entry to the followers.
     public void endBatch(GroupStep step) {
         if (leaderTerm != null) {
-            leaderTerm.watchLocks(step);
+            leaderTerm.checkTimeouts(step);
             leaderTerm.endBatch(step);
-            react(step);
+            advance(step);
         }
     }
 
     /// Brings this replica up to date with its Raft log. Ends or starts a [LeaderTerm] if the role has changed,
     /// applies the newly committed entries, and sends the replies that have become due.
-    private void react(GroupStep step) {
-        boolean hasLed = leaderTerm != null;
+    private void advance(GroupStep step) {
+        boolean wasLeader = leaderTerm != null;
         if (leaderTerm != null && (!raft.isLeader() || raft.term() != leaderTerm.term())) {
             leaderTerm.resign(step);
             leaderTerm = null;
@@ -381,10 +381,10 @@ public final class GroupReplica {
         // Apply nothing while a fetched snapshot waits to be stored. It may be older than the commit index of the
         // local log.
         while (!hasSnapshot() && applied < raft.commitIndex()) {
-            apply(raft.entry(applied + 1), hasLed || leaderTerm != null, step);
+            apply(raft.entry(applied + 1), wasLeader || leaderTerm != null, step);
         }
         if (leaderTerm != null) {
-            leaderTerm.answer(applied, wallMillis, results, step);
+            leaderTerm.sendDue(applied, wallMillis, results, step);
         }
     }
 
@@ -395,7 +395,7 @@ public final class GroupReplica {
     private void apply(LogEntry entry, boolean invalidates, GroupStep step) {
         // Abandon a partial snapshot. This entry could overwrite a fetched row with an older version, which the
         // transfer would not correct when it resumes.
-        if (snapshot != null && !snapshot.isWhole()) {
+        if (snapshot != null && !snapshot.isConsistent()) {
             snapshot = null;
         }
         long index = entry.index();
@@ -408,10 +408,10 @@ public final class GroupReplica {
                 rows.put(key, new Row(item, index));
             }
             if (leaderTerm != null) {
-                leaderTerm.committed(key, index);
+                leaderTerm.noteCommitted(key, index);
             }
             if (invalidates) {
-                settings.surroundings().changed(key, writers.getOrDefault(key, 0L));
+                settings.environment().changed(key, writers.getOrDefault(key, 0L));
             }
         });
         change.results().forEach(result -> results.add(result, index));

@@ -29,7 +29,7 @@ public interface GroupStep extends RaftStep {
     void announce(GroupMessage.Announced announced);
 
     /// Reports that a command has added about this number of bytes to the open batch.
-    default void grew(long bytes) {}
+    default void noteBatchGrowth(long bytes) {}
 
     /// Returns whether this node's rate limit for copying groups allows another snapshot page.
     default boolean mayCopy() {

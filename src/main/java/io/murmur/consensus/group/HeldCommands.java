@@ -1,6 +1,6 @@
 package io.murmur.consensus.group;
 
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
@@ -15,9 +15,9 @@ final class HeldCommands {
 
     /// A command that has arrived at the leader.
     ///
-    /// @param nanos the time of its arrival at this node
+    /// @param arrivedNanos the time of its arrival at this node
     /// @param sequence the value of [LockTable#sequence] at its arrival
-    record Arrived(Submit submit, long nanos, long sequence) {}
+    record Arrived(Submit submit, long arrivedNanos, long sequence) {}
 
     /// The reason why a command has to wait.
     sealed interface Obstacle {}
@@ -45,7 +45,7 @@ final class HeldCommands {
     }
 
     /// The held commands of one connection, in order. Only the first command has an obstacle.
-    private static final class Line {
+    private static final class ConnectionQueue {
         private final ArrayDeque<Arrived> commands = new ArrayDeque<>();
         /// The obstacle of the first command, or null if that command has not been tried yet.
         private @Nullable Obstacle obstacle;
@@ -54,87 +54,87 @@ final class HeldCommands {
     }
 
     /// Identifies a command across its attempts.
-    private record Place(Caller caller, long number) {}
+    private record CommandId(Caller caller, long number) {}
 
     /// The queues, in the order in which they get their next turn.
-    private final ArrayDeque<Line> lines = new ArrayDeque<>();
-    private final LookupTable<Place, Line> lineOf = new LookupTable<>();
+    private final ArrayDeque<ConnectionQueue> queues = new ArrayDeque<>();
+    private final LookupTable<CommandId, ConnectionQueue> queueByCommand = new LookupTable<>();
 
     boolean isEmpty() {
-        return lines.isEmpty();
+        return queues.isEmpty();
     }
 
     boolean waitsForPage() {
-        return lines.stream().anyMatch(line -> line.obstacle instanceof OnDisk(var rows) && rows.isPage());
+        return queues.stream().anyMatch(queue -> queue.obstacle instanceof OnDisk(var rows) && rows.isPage());
     }
 
     /// Holds a command that has to wait, as the first of a new queue.
     void add(Arrived command, Obstacle obstacle) {
-        Line line = new Line();
-        line.obstacle = obstacle;
-        line.loads = 1;
-        lines.add(line);
-        join(line, command);
+        ConnectionQueue queue = new ConnectionQueue();
+        queue.obstacle = obstacle;
+        queue.loads = 1;
+        queues.add(queue);
+        enqueue(queue, command);
     }
 
     /// Holds a command if the previous command of its connection is held, and returns whether it did so.
-    boolean addIfBehind(Arrived command) {
+    boolean addIfPredecessorHeld(Arrived command) {
         Submit submit = command.submit();
-        Line line = lines.isEmpty() ? null : lineOf.get(new Place(submit.name().caller(), submit.after()));
-        if (line != null) {
-            join(line, command);
+        ConnectionQueue queue = queues.isEmpty() ? null : queueByCommand.get(new CommandId(submit.attemptId().caller(), submit.after()));
+        if (queue != null) {
+            enqueue(queue, command);
         }
-        return line != null;
+        return queue != null;
     }
 
-    private void join(Line line, Arrived command) {
-        line.commands.add(command);
-        lineOf.put(placeOf(command), line);
+    private void enqueue(ConnectionQueue queue, Arrived command) {
+        queue.commands.add(command);
+        queueByCommand.put(idOf(command), queue);
     }
 
-    private static Place placeOf(Arrived command) {
-        Name name = command.submit().name();
-        return new Place(name.caller(), name.number());
+    private static CommandId idOf(Arrived command) {
+        AttemptId attemptId = command.submit().attemptId();
+        return new CommandId(attemptId.caller(), attemptId.number());
     }
 
     /// Executes the commands whose obstacles are gone, as long as the shard's batch has capacity. The next call
     /// starts with the connections that did not get a turn.
     ///
-    /// @param lasts tests whether an obstacle still exists
-    void resume(GroupStep step, Predicate<Obstacle> lasts, Runner runner) {
-        for (int left = lines.size(); left > 0 && step.hasRoom(); left--) {
-            Line line = lines.remove();
-            if (line.obstacle == null || !lasts.test(line.obstacle)) {
-                resume(line, step, runner);
+    /// @param persists tests whether an obstacle still exists
+    void resume(GroupStep step, Predicate<Obstacle> persists, Runner runner) {
+        for (int left = queues.size(); left > 0 && step.hasRoom(); left--) {
+            ConnectionQueue queue = queues.remove();
+            if (queue.obstacle == null || !persists.test(queue.obstacle)) {
+                resume(queue, step, runner);
             }
-            if (!line.commands.isEmpty()) {
-                lines.add(line);
+            if (!queue.commands.isEmpty()) {
+                queues.add(queue);
             }
         }
     }
 
-    private void resume(Line line, GroupStep step, Runner runner) {
-        while (!line.commands.isEmpty() && step.hasRoom()) {
-            Obstacle missing = runner.run(line.commands.getFirst(), line.loads);
-            if (missing != null) {
-                line.loads += missing.equals(line.obstacle) ? 0 : 1;
-                line.obstacle = missing;
+    private void resume(ConnectionQueue queue, GroupStep step, Runner runner) {
+        while (!queue.commands.isEmpty() && step.hasRoom()) {
+            Obstacle nextObstacle = runner.run(queue.commands.getFirst(), queue.loads);
+            if (nextObstacle != null) {
+                queue.loads += nextObstacle.equals(queue.obstacle) ? 0 : 1;
+                queue.obstacle = nextObstacle;
                 return;
             }
-            lineOf.remove(placeOf(line.commands.remove()));
-            line.obstacle = null;
-            line.loads = 0;
+            queueByCommand.remove(idOf(queue.commands.remove()));
+            queue.obstacle = null;
+            queue.loads = 0;
         }
     }
 
     /// Removes all commands and returns their ids.
-    List<Name> clear() {
-        List<Name> names = lines.stream()
-                .flatMap(line -> line.commands.stream())
-                .map(command -> command.submit().name())
+    List<AttemptId> clear() {
+        List<AttemptId> names = queues.stream()
+                .flatMap(queue -> queue.commands.stream())
+                .map(command -> command.submit().attemptId())
                 .toList();
-        lines.clear();
-        lineOf.clear();
+        queues.clear();
+        queueByCommand.clear();
         return names;
     }
 }

@@ -34,8 +34,8 @@ public final class KeyPages {
         return switch (walk) {
             case GroupOperation.ListKeys(var from, var limit, var database) ->
                 walk(from, ROWS_MAX, true, limit, (1 << (int) database) & Key.ALL_DATABASES, rows, newest);
-            case GroupOperation.CountKeys(var from, var most, var databases) ->
-                walk(from, (int) Math.min(most, ROWS_MAX), false, Long.MAX_VALUE, databases, rows, newest);
+            case GroupOperation.CountKeys(var from, var rowLimit, var databases) ->
+                walk(from, (int) Math.min(rowLimit, ROWS_MAX), false, Long.MAX_VALUE, databases, rows, newest);
         };
     }
 
@@ -43,29 +43,29 @@ public final class KeyPages {
             long fromHash, int rowsMax, boolean isList, long limit, int databases, Rows rows, Workspace newest) {
         long[] counts = new long[Key.DATABASES];
         List<Reply> keys = new ArrayList<>();
-        Key at = Key.beforeHash(fromHash);
+        Key position = Key.beforeHash(fromHash);
         List<KeyedRow> page = List.of();
-        for (int looked = 0; looked < rowsMax && keys.size() < limit; looked += page.size()) {
-            int wanted = (int) Math.min(rowsMax - looked, Math.max(limit, PAGE_ROWS_MIN));
-            page = rows.afterInMemory(new WantedRows(at, wanted, databases));
+        for (int examined = 0; examined < rowsMax && keys.size() < limit; examined += page.size()) {
+            int wanted = (int) Math.min(rowsMax - examined, Math.max(limit, PAGE_ROWS_MIN));
+            page = rows.afterInMemory(new WantedRows(position, wanted, databases));
             if (page.isEmpty()) {
                 return answer(0, true, isList, keys, counts);
             }
-            for (KeyedRow one : page) {
+            for (KeyedRow keyedRow : page) {
                 // Looking up an expired key deletes it, so it cannot reappear if the group's time goes back.
-                boolean isShown = !one.row().item().hasEndedAt(newest.wallMillis()) || newest.has(one.key());
-                if (isShown && isList) {
-                    keys.add(Reply.bulk(one.key().bytes()));
-                } else if (isShown) {
-                    counts[one.key().database()]++;
+                boolean isVisible = !keyedRow.row().item().hasEndedAt(newest.wallMillis()) || newest.has(keyedRow.key());
+                if (isVisible && isList) {
+                    keys.add(Reply.bulk(keyedRow.key().bytes()));
+                } else if (isVisible) {
+                    counts[keyedRow.key().database()]++;
                 }
-                at = one.key();
+                position = keyedRow.key();
                 if (keys.size() >= limit) {
                     break;
                 }
             }
         }
-        return answer(at.hash() + 1, false, isList, keys, counts);
+        return answer(position.hash() + 1, false, isList, keys, counts);
     }
 
     /// Builds the reply to a request.
@@ -75,7 +75,7 @@ public final class KeyPages {
     public static Reply answer(long next, boolean isLast, boolean isList, List<Reply> keys, long[] counts) {
         List<Reply> parts = new ArrayList<>();
         parts.add(Reply.number(next));
-        parts.add(new Reply.Truth(isLast));
+        parts.add(new Reply.Bool(isLast));
         if (isList) {
             parts.addAll(keys);
         } else {
@@ -83,6 +83,6 @@ public final class KeyPages {
                 parts.add(Reply.number(count));
             }
         }
-        return new Reply.Listing(parts);
+        return new Reply.Array(parts);
     }
 }

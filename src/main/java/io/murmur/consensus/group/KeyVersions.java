@@ -45,7 +45,7 @@ final class KeyVersions {
     /// Returns the lowest log index from which this class should be asked about later changes. The index is usually
     /// committed already.
     long baseIndex() {
-        return Math.max(raft.commitIndex(), deleted.floor());
+        return Math.max(raft.commitIndex(), deleted.forgottenIndex());
     }
 
     /// Executes `WATCH`, and returns the versions of its keys.
@@ -60,7 +60,7 @@ final class KeyVersions {
         watched.forEach(keys::has);
         long index =
                 Math.max(committed.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
-        return new Reply.Listing(watched.stream()
+        return new Reply.Array(watched.stream()
                 .map(key -> Reply.number(versionOf(key, keys, -1 - index)))
                 .toList());
     }

@@ -2,7 +2,7 @@ package io.murmur.consensus.group;
 
 import io.murmur.consensus.group.GroupMessage.AskRows;
 import io.murmur.consensus.group.GroupMessage.Declined;
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.consensus.group.GroupMessage.Watched;
 import io.murmur.consensus.group.HeldCommands.Arrived;
@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
 /// | the open batch, which becomes the next log entry | `batchChanges`, `batchResults`, `batchNotices` |
 /// | replies that may not be sent yet | [PendingReplies] |
 /// | commands that wait for the disk or for a lock | [HeldCommands] |
-/// | clients of blocking commands such as `BLPOP` | [WaitingLines] |
+/// | clients of blocking commands such as `BLPOP` | [WaitQueues] |
 /// | `WATCH` and transactions across groups | [KeyVersions], [LockTable], [Participant] |
 /// | running flushes, backups and snapshot transfers | [Flushes], [Cuts], [SnapshotSender] |
 ///
@@ -81,9 +81,9 @@ import org.jspecify.annotations.Nullable;
 /// 4. **Record** ([#recordOutcome]). The changes and the reply of a write join the open batch, and the next command
 ///    sees the changes. For a read, only the reply is queued.
 /// 5. **Replicate** ([#endBatch]). The batch is appended to the log as one entry, and sent to the followers.
-/// 6. **Commit** ([#takeCommitted], [#committed]). When a majority has the entry on disk, [GroupReplica] applies it to
-///    the committed rows, and its changes leave the overlay.
-/// 7. **Reply** ([#answer]). The leader sends the replies that have become due.
+/// 6. **Commit** ([#takeCommitted], [#noteCommitted]). When a majority has the entry on disk, [GroupReplica] applies
+///    it to the committed rows, and its changes leave the overlay.
+/// 7. **Reply** ([#sendDue]). The leader sends the replies that have become due.
 ///
 /// If the term ends earlier, [#resign] declines all unanswered commands, and their callers turn to the next leader.
 ///
@@ -202,14 +202,14 @@ final class LeaderTerm {
 
     private final PendingReplies replies;
     private final HeldCommands held = new HeldCommands();
-    private final WaitingLines waitQueues;
+    private final WaitQueues waitQueues;
     private final KeyVersions versions;
     private final LockTable locks;
     private final Participant participant;
     private final Flushes flushes;
     private final Cuts cuts;
     private final SnapshotSender snapshots;
-    private final Writers writers = new Writers();
+    private final NoLoopWriters writers = new NoLoopWriters();
 
     /// The overlay on the committed rows: the keys that uncommitted entries or the open batch change.
     private final Map<Key, UncommittedItem> uncommittedItems = new LinkedHashMap<>();
@@ -264,7 +264,7 @@ final class LeaderTerm {
         this.seen = seen;
         this.random = random;
         this.replies = new PendingReplies(raft, settings);
-        this.waitQueues = new WaitingLines(engine);
+        this.waitQueues = new WaitQueues(engine);
         this.versions = new KeyVersions(raft, this::rowIndexOf, safeguards);
         this.locks = new LockTable(safeguards, now);
         this.participant = new Participant(locks, safeguards);
@@ -273,7 +273,7 @@ final class LeaderTerm {
         this.snapshots = new SnapshotSender(raft, rows, safeguards);
         this.loggedReplies = state.results();
         this.wallMillis = state.wallMillis();
-        if (settings.surroundings().mayShareTransactions()) {
+        if (settings.environment().mayShareTransactions()) {
             locks.load(rows);
         }
         overlayInheritedEntries(state.index());
@@ -308,7 +308,7 @@ final class LeaderTerm {
     /// Handles a command from a caller. Runs it now if possible, and otherwise holds it.
     void submit(Submit submit, GroupStep step) {
         Arrived command = new Arrived(submit, step.arrivedNanos(), locks.sequence());
-        if (held.addIfBehind(command)) {
+        if (held.addIfPredecessorHeld(command)) {
             readAhead(submit, step);
             return;
         }
@@ -336,7 +336,7 @@ final class LeaderTerm {
             return new HeldCommands.OnDisk(missing.wanted());
         } catch (KeyLocked locked) {
             return new HeldCommands.Locked(
-                    locked.holder(), command.submit().name().caller(), lockDeadlineOf(command));
+                    locked.holder(), command.submit().attemptId().caller(), lockDeadlineOf(command));
         }
         if (splitsBatch) {
             endBatch(step);
@@ -360,9 +360,9 @@ final class LeaderTerm {
     /// @throws RowOnDisk if the command has to wait for the disk
     /// @throws KeyLocked if the command has to wait for a lock
     private void run(Arrived command, boolean readsDisk, GroupStep step) {
-        Name id = command.submit().name();
+        AttemptId id = command.submit().attemptId();
         long startNanos = step.runningNanos();
-        ResultMemory.Known logged = loggedReplies.find(id.caller(), id.number());
+        ResultMemory.LoggedReply logged = loggedReplies.find(id.caller(), id.number());
         boolean isNew = logged == null && !loggedReplies.mayHaveForgotten(id.caller(), id.number());
         if (isNew && mayExecuteNow(command.submit(), step)) {
             execute(command, readsDisk, startNanos, step);
@@ -384,7 +384,7 @@ final class LeaderTerm {
 
     /// Returns whether the previous command of the same connection has run, or is no longer awaited.
     private boolean hasPredecessorRun(Submit submit) {
-        Caller caller = submit.name().caller();
+        Caller caller = submit.attemptId().caller();
         long predecessor = submit.after();
         return predecessor == 0
                 || !safeguards.has(Safeguard.KEEP_ORDER_OF_CONNECTION)
@@ -397,8 +397,8 @@ final class LeaderTerm {
     /// caller can confirm replies only by raising its floor past that command. It also admits steps with short replies
     /// on which other commands may be waiting.
     private boolean hasCapacityForReply(Submit submit) {
-        return submit.name().number() == submit.floor()
-                || isWithinReplyLimit(submit.name().caller())
+        return submit.attemptId().number() == submit.floor()
+                || isWithinReplyLimit(submit.attemptId().caller())
                 || submit.operation() instanceof FlushStep
                 || (submit.operation() instanceof TransactionStep step && step.hasShortReply());
     }
@@ -415,18 +415,18 @@ final class LeaderTerm {
     ///   an earlier leader has acknowledged.
     private boolean mustPostpone(GroupOperation operation, GroupStep step) {
         return (operation instanceof TransactionStep.Observe && flushes.holdsTransactions())
-                || cuts.holdsBack(operation, step.now())
+                || cuts.mustDelay(operation, step.now())
                 || (operation instanceof GroupOperation.Walk && !raft.isReady());
     }
 
     /// Tells the caller that this attempt had no effect, and that it should resend the command.
-    private void decline(Name id, GroupStep step) {
+    private void decline(AttemptId id, GroupStep step) {
         step.send(id.caller().node(), new Declined(id, false, raft.leader()));
     }
 
     /// Drops a command that is below its caller's floor, or whose node has used a higher start number. In the second
     /// case the sender is told that number, because it may be a newer process that has chosen its own too low.
-    private void dropObsolete(Name id, GroupStep step) {
+    private void dropObsolete(AttemptId id, GroupStep step) {
         long latestStart = loggedReplies.startOf(id.caller().node());
         if (latestStart > id.caller().start()) {
             step.send(id.caller().node(), new GroupMessage.Outdated(id, false, latestStart));
@@ -442,14 +442,14 @@ final class LeaderTerm {
         readIndex = 0;
         NewestKeys state = newestKeysFor(submit.operation(), readsDisk, step);
         Workspace workspace = openWorkspace(state, timeFor(submit.operation(), step), settings.changeBytesMax());
-        Reply earlierReply = earlierReplyTo(submit.name());
+        Reply earlierReply = earlierReplyTo(submit.attemptId());
         Reply reply;
         try {
             reply = earlierReply == null ? dispatch(command, state, workspace) : earlierReply;
             checkLocks(command, state, workspace);
-            workspace.requireRoom(Replies.weightOf(reply));
+            workspace.checkChangeLimit(Replies.weightOf(reply));
         } catch (KeyLocked locked) {
-            if (mayWaitForLock(submit.name().caller(), lockDeadlineOf(command), step)) {
+            if (mayWaitForLock(submit.attemptId().caller(), lockDeadlineOf(command), step)) {
                 throw locked;
             }
             workspace = emptyWorkspace(step);
@@ -466,7 +466,7 @@ final class LeaderTerm {
 
     /// Returns the reply of an earlier attempt that ran in this term and was not logged, or null if there is none. That
     /// reply must stand, because later commands of the connection may have run since.
-    private @Nullable Reply earlierReplyTo(Name id) {
+    private @Nullable Reply earlierReplyTo(AttemptId id) {
         return safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(id, term) : null;
     }
 
@@ -475,11 +475,11 @@ final class LeaderTerm {
         Submit submit = arrived.submit();
         Blocked keepsWaiting = submit.waiter() == null
                 ? null
-                : waitQueues.behindOthers(submit.name().caller().node(), submit.waiter());
+                : waitQueues.behindOthers(submit.attemptId().caller().node(), submit.waiter());
         if (keepsWaiting != null) {
             // The retry of a blocking command must not overtake the clients that are being woken.
             workspace.block(keepsWaiting);
-            return Replies.NO_LISTING;
+            return Replies.NULL_ARRAY;
         }
         Client client = submit.client();
         return switch (submit.operation()) {
@@ -506,7 +506,7 @@ final class LeaderTerm {
     private Reply executeTransaction(GroupOperation.Transaction transaction, Workspace workspace, Client client) {
         for (Watched watched : transaction.watched()) {
             if (versions.hasChanged(watched, workspace)) {
-                return Replies.NO_LISTING;
+                return Replies.NULL_ARRAY;
             }
         }
         return engine.runAll(transaction.commands(), workspace, client);
@@ -533,7 +533,7 @@ final class LeaderTerm {
     /// so the search would miss a write that commits later.
     private void checkReservedKeys(Workspace workspace) {
         if (safeguards.has(Safeguard.SEARCH_AFTER_WRITES)
-                && uncommittedItems.keySet().stream().anyMatch(workspace.surroundings()::isReserved)) {
+                && uncommittedItems.keySet().stream().anyMatch(workspace.environment()::isReserved)) {
             throw new Aborted("TRYAGAIN", "writes to a namespace that is being changed are not committed yet");
         }
     }
@@ -554,7 +554,7 @@ final class LeaderTerm {
             recordWrite(command, workspace, reply, startNanos, step);
         } else {
             // The caller gets the earlier replies in a moment. When it resends this command, they need not be logged.
-            decline(submit.name(), step);
+            decline(submit.attemptId(), step);
         }
     }
 
@@ -566,13 +566,13 @@ final class LeaderTerm {
             return reply;
         }
         Blocked blocked = workspace.takeBlocked();
-        waitQueues.attempted(submit.name().caller().node(), waiter, blocked, submit.client(), step.now());
+        waitQueues.attempted(submit.attemptId().caller().node(), waiter, blocked, submit.client(), step.now());
         return blocked == null ? reply : BlockedCalls.replyTo(blocked);
     }
 
     /// Returns whether the unlogged replies of a command's predecessors are small enough to be logged with it.
     private boolean mayLogEarlierReplies(Submit submit) {
-        return seen.unloggedBytes(submit.name().caller(), submit.after(), term) <= EARLIER_REPLY_BYTES_MAX;
+        return seen.unloggedBytes(submit.attemptId().caller(), submit.after(), term) <= EARLIER_REPLY_BYTES_MAX;
     }
 
     /// Adds the changes and the reply of a command to the open batch, and ends the batch if it is full.
@@ -586,7 +586,7 @@ final class LeaderTerm {
         addReplies(submit, reply, index);
 
         long bytes = workspace.changedBytes() + Replies.weightOf(reply);
-        step.grew(bytes);
+        step.noteBatchGrowth(bytes);
         batchBytes += bytes;
         if (batchBytes > BATCH_BYTES) {
             endBatch(step);
@@ -596,14 +596,14 @@ final class LeaderTerm {
     /// Queues the reply of a command that is not logged.
     private void recordRead(Arrived command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
         workspace.lookups().report();
-        seen.ran(command.submit().name(), term, reply, false);
+        seen.noteExecuted(command.submit().attemptId(), term, reply, false);
         replies.addRead(new Pending(command, reply, startNanos, step), readIndex);
     }
 
     /// Adds the changes of a workspace to the open batch and to the newest state.
     ///
     /// @param index the index of the entry that the open batch becomes
-    /// @param writer the `NOLOOP` connection that made the changes, or 0. See [Writers]
+    /// @param writer the `NOLOOP` connection that made the changes, or 0. See [NoLoopWriters]
     private void addChanges(Workspace workspace, long index, long writer) {
         if (isBatchEmpty()) {
             batchIndex = index;
@@ -625,8 +625,8 @@ final class LeaderTerm {
 
     /// Adds the reply of a command to the open batch, together with the unlogged replies of its predecessors.
     private void addReplies(Submit submit, Reply reply, long index) {
-        Name id = submit.name();
-        seen.ran(id, term, reply, true);
+        AttemptId id = submit.attemptId();
+        seen.noteExecuted(id, term, reply, true);
         if (safeguards.has(Safeguard.LOG_EARLIER_ANSWERS)) {
             seen.takeUnlogged(id.caller(), submit.floor(), submit.after(), term)
                     .forEach(earlier -> addResult(earlier, index));
@@ -689,14 +689,14 @@ final class LeaderTerm {
         return Math.abs(groupTime(step) - change.wallMillis()) < NOTICE_AGE_MILLIS_MAX;
     }
 
-    /// Returns the `NOLOOP` connection that alone changed each key of a committed entry, see [Writers#take].
+    /// Returns the `NOLOOP` connection that alone changed each key of a committed entry, see [NoLoopWriters#take].
     Map<Key, Long> takeWriters(long index) {
         return writers.take(index);
     }
 
     /// Records that the committed rows now include the change of a key by the entry at `index`. The key leaves the
     /// overlay, unless a later entry changes it again.
-    void committed(Key key, long index) {
+    void noteCommitted(Key key, long index) {
         UncommittedItem latest = uncommittedItems.get(key);
         if (latest != null && latest.index() == index) {
             uncommittedItems.remove(key);
@@ -711,16 +711,16 @@ final class LeaderTerm {
     /// @param applied the index of the last entry that the committed rows include
     /// @param committedMillis the group's time as of that entry
     /// @param results the logged replies as of that entry
-    void answer(long applied, long committedMillis, ResultMemory results, GroupStep step) {
+    void sendDue(long applied, long committedMillis, ResultMemory results, GroupStep step) {
         locks.applied(applied);
-        replies.answer(step);
+        replies.sendDue(step);
         snapshots.sendPages(applied, committedMillis, results, step);
     }
 
     /// Ends the term. Tells the callers of all unanswered and blocked commands to resend them, and releases the cuts of
     /// backups.
     void resign(GroupStep step) {
-        replies.decline(step);
+        replies.declineAll(step);
         held.clear().forEach(id -> decline(id, step));
         waitQueues.wakeAll(step);
         cuts.releaseAll();
@@ -740,7 +740,7 @@ final class LeaderTerm {
     }
 
     /// Returns whether any command waits for rows from disk or for a lock.
-    boolean isHolding() {
+    boolean hasHeldCommands() {
         return !held.isEmpty();
     }
 
@@ -758,7 +758,7 @@ final class LeaderTerm {
 
     /// Continues the held commands if a lock may have been released, or if a wait may have timed out.
     private void resumeUnlocked(GroupStep step) {
-        if ((locks.takeNews() || isResumeDue) && !held.isEmpty()) {
+        if ((locks.takeNeedsRecheck() || isResumeDue) && !held.isEmpty()) {
             resumeHeld(step);
             isResumeDue = !step.hasRoom();
         }
@@ -784,12 +784,12 @@ final class LeaderTerm {
     }
 
     private static long lockDeadlineOf(Arrived command) {
-        return command.nanos() + LOCK_WAIT_NANOS;
+        return command.arrivedNanos() + LOCK_WAIT_NANOS;
     }
 
     // Background work.
 
-    /// Returns whether [#watchLocks] or [#endBatch] will have work to do after some time, even without new commands.
+    /// Returns whether [#checkTimeouts] or [#endBatch] will have work to do after some time, even without new commands.
     boolean needsTicks() {
         return waitQueues.needsTicks()
                 || locks.needsTicks()
@@ -800,7 +800,7 @@ final class LeaderTerm {
 
     /// Reports transactions that stay open for too long, and drops expired cuts and flushes. Then continues the
     /// commands whose locks are free or whose wait has timed out.
-    void watchLocks(GroupStep step) {
+    void checkTimeouts(GroupStep step) {
         locks.report(Objects.requireNonNull(raft.leader()), step);
         cuts.expire(step.now());
         flushes.expire(step.now());
@@ -833,7 +833,7 @@ final class LeaderTerm {
     }
 
     /// Handles another replica's request for a snapshot page.
-    void supply(NodeId from, AskRows request, GroupStep step) {
+    void handleSnapshotRequest(NodeId from, AskRows request, GroupStep step) {
         // The sender may append an entry, but the open batch has reserved the next log index.
         endBatch(step);
         snapshots.ask(from, request, step);
@@ -851,7 +851,7 @@ final class LeaderTerm {
     }
 
     private Workspace openWorkspace(NewestKeys state, long millis, long bytesMax) {
-        return new Workspace(state, millis, settings.surroundings(), random, bytesMax);
+        return new Workspace(state, millis, settings.environment(), random, bytesMax);
     }
 
     private Workspace openWorkspace(boolean readsDisk, long bytesMax, GroupStep step) {
@@ -877,7 +877,7 @@ final class LeaderTerm {
     }
 
     private long groupTime(GroupStep step) {
-        return LogTime.now(wallMillis, step.now().wallMillis(), settings.surroundings());
+        return LogTime.now(wallMillis, step.now().wallMillis(), settings.environment());
     }
 
     /// Delays the reply of the running command until the entry at `index` is committed.

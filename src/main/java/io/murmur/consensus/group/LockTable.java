@@ -29,19 +29,19 @@ final class LockTable {
 
     private static final int PAGE_ROWS = 1_000;
     /// The interval at which [#report] checks the open transactions.
-    private static final int LOOK_MILLIS = 100;
+    private static final int CHECK_INTERVAL_MILLIS = 100;
     /// The number of checks after which an open transaction is reported to its coordinator, and between further
     /// reports.
-    private static final int REPORT_LOOKS = 5;
+    private static final int REPORT_CHECKS = 5;
     /// The number of checks after which a remembered commit is reported. It is higher because coordinators collect
     /// such commits for a second before they tell the group to forget them.
-    private static final int FORGET_LOOKS = 30;
+    private static final int FORGET_CHECKS = 30;
     /// The number of checks after which a transaction is also reported to this node. Its coordinator may be stuck
     /// although it is reachable.
-    private static final int OVERDUE_LOOKS = 60;
+    private static final int OVERDUE_CHECKS = 60;
 
     /// A transaction that has a row in this group.
-    private static final class Open {
+    private static final class OpenTransaction {
         /// The number of the transaction's hidden row. It is unrelated to the hash slots of keys.
         private final int slot;
         private final Participation part;
@@ -49,9 +49,9 @@ final class LockTable {
         private final long sequence;
 
         /// The number of times that [LockTable#report] has checked this row.
-        private int looks;
+        private int checks;
 
-        private Open(int slot, Participation part, long sequence) {
+        private OpenTransaction(int slot, Participation part, long sequence) {
             this.slot = slot;
             this.part = part;
             this.sequence = sequence;
@@ -60,29 +60,29 @@ final class LockTable {
 
     /// A transaction that adds or removes keys, and that ended in the entry at `index`, which is not applied yet.
     /// Listings read the committed rows, so they must still wait for it.
-    private record Unlisted(Open open, long index) {}
+    private record UnappliedEnd(OpenTransaction open, long index) {}
 
     private final Safeguards safeguards;
-    private final TreeMap<Integer, Open> bySlot = new TreeMap<>();
+    private final TreeMap<Integer, OpenTransaction> bySlot = new TreeMap<>();
     private final BitSet slots = new BitSet();
-    private final LookupTable<TransactionId, Open> byId = new LookupTable<>();
-    private final LookupTable<Key, Open> byKey = new LookupTable<>();
+    private final LookupTable<TransactionId, OpenTransaction> byId = new LookupTable<>();
+    private final LookupTable<Key, OpenTransaction> byKey = new LookupTable<>();
     /// The highest refused transaction number of each coordinator process, by [TransactionId#refusalKey].
     private final LookupTable<Key, Long> refused = new LookupTable<>();
-    private final ArrayDeque<Unlisted> unlisted = new ArrayDeque<>();
+    private final ArrayDeque<UnappliedEnd> unappliedEnds = new ArrayDeque<>();
     private long sequence;
 
     /// The value of [#sequence] at the start of this term. Earlier leaders executed the steps up to it.
-    private long inherited;
+    private long inheritedSequence;
 
     private long lastIndex;
-    private long lookNanos;
+    private long nextCheckNanos;
     /// Whether the commands that wait for a lock should be checked again.
-    private boolean hasNews;
+    private boolean needsRecheck;
 
     LockTable(Safeguards safeguards, Now now) {
         this.safeguards = safeguards;
-        this.lookNanos = now.nanos();
+        this.nextCheckNanos = now.nanos();
     }
 
     /// Adds the transactions in the committed rows.
@@ -92,7 +92,7 @@ final class LockTable {
 
     /// Marks all transactions in the table as inherited from earlier leaders.
     void beginTerm() {
-        inherited = sequence;
+        inheritedSequence = sequence;
     }
 
     /// Returns whether the committed rows contain a transaction that a leader has to finish.
@@ -106,7 +106,7 @@ final class LockTable {
         WantedRows wanted = new WantedRows(null, PAGE_ROWS, HiddenKeys.OF_TRANSACTIONS);
         for (List<KeyedRow> page = rows.after(wanted);
                 !page.isEmpty();
-                page = rows.after(wanted.behind(page.getLast().key()))) {
+                page = rows.after(wanted.startingAfter(page.getLast().key()))) {
             page.forEach(action);
         }
     }
@@ -125,13 +125,13 @@ final class LockTable {
             refused.put(key, Pages.numberIn(item));
             return;
         }
-        Open before = bySlot.remove(slot);
+        OpenTransaction before = bySlot.remove(slot);
         if (before != null) {
             remove(before, index);
         }
         slots.set(slot, item != null);
         if (item != null) {
-            Open open = new Open(slot, Participation.of(item), ++sequence);
+            OpenTransaction open = new OpenTransaction(slot, Participation.of(item), ++sequence);
             bySlot.put(slot, open);
             byId.put(open.part.id(), open);
             open.part.keys().forEach(locked -> byKey.put(locked, open));
@@ -140,8 +140,8 @@ final class LockTable {
 
     /// Removes a transaction from the lookup tables, except where a newer row has replaced it. One entry can end a
     /// transaction and lock its keys for another one, and the two rows can arrive in either order.
-    private void remove(Open open, long index) {
-        hasNews = true;
+    private void remove(OpenTransaction open, long index) {
+        needsRecheck = true;
         if (open.equals(byId.get(open.part.id()))) {
             byId.remove(open.part.id());
         }
@@ -151,21 +151,21 @@ final class LockTable {
             }
         }
         if (open.part.changes().changesKeySet()) {
-            unlisted.add(new Unlisted(open, index));
+            unappliedEnds.add(new UnappliedEnd(open, index));
         }
     }
 
     /// Records that the committed rows include all entries up to `index`.
     void applied(long index) {
-        while (!unlisted.isEmpty() && unlisted.getFirst().index() <= index) {
-            unlisted.removeFirst();
-            hasNews = true;
+        while (!unappliedEnds.isEmpty() && unappliedEnds.getFirst().index() <= index) {
+            unappliedEnds.removeFirst();
+            needsRecheck = true;
         }
     }
 
     /// Returns true if no transaction can make a command wait.
     boolean isIdle() {
-        return byKey.size() == 0 && unlisted.isEmpty();
+        return byKey.size() == 0 && unappliedEnds.isEmpty();
     }
 
     /// Returns a counter that grows whenever a transaction's row is written. Its value at a command's arrival shows
@@ -181,13 +181,13 @@ final class LockTable {
 
     @Nullable
     Participation find(TransactionId id) {
-        Open open = byId.get(id);
+        OpenTransaction open = byId.get(id);
         return open == null ? null : open.part;
     }
 
     /// Returns the key of the transaction's row, or an unused key if the transaction has no row yet.
     Key rowOf(TransactionId id) {
-        Open open = byId.get(id);
+        OpenTransaction open = byId.get(id);
         return HiddenKeys.transaction(open == null ? slots.nextClearBit(0) : open.slot);
     }
 
@@ -206,7 +206,7 @@ final class LockTable {
     @Nullable
     TransactionId holderOf(Collection<Key> keys) {
         for (Key key : keys) {
-            Open open = byKey.get(key);
+            OpenTransaction open = byKey.get(key);
             if (open != null) {
                 return open.part.id();
             }
@@ -224,7 +224,7 @@ final class LockTable {
             throw new KeyLocked(holder);
         }
         for (Key key : read) {
-            Open open = byKey.get(key);
+            OpenTransaction open = byKey.get(key);
             if (open != null
                     && open.part.changes().rows().containsKey(key)
                     && safeguards.has(Safeguard.READ_WAITS_FOR_PREPARED)) {
@@ -236,13 +236,13 @@ final class LockTable {
     /// Checks a command that lists keys. The command must wait for prepared transactions that add or remove keys. It
     /// does not wait for transactions that were prepared after its arrival, because it might then never run.
     ///
-    /// @param arrived the value of [#sequence] when the command arrived
+    /// @param arrivalSequence the value of [#sequence] when the command arrived
     /// @throws KeyLocked if the command has to wait
-    void checkListing(long arrived) {
+    void checkListing(long arrivalSequence) {
         if (safeguards.has(Safeguard.LIST_WAITS_FOR_PREPARED)) {
-            Stream.concat(bySlot.values().stream(), unlisted.stream().map(Unlisted::open))
+            Stream.concat(bySlot.values().stream(), unappliedEnds.stream().map(UnappliedEnd::open))
                     .filter(open ->
-                            open.sequence <= arrived && open.part.changes().changesKeySet())
+                            open.sequence <= arrivalSequence && open.part.changes().changesKeySet())
                     .findFirst()
                     .ifPresent(open -> {
                         throw new KeyLocked(open.part.id());
@@ -252,11 +252,11 @@ final class LockTable {
 
     /// Checks that the two-phase transactions that had prepared changes at a command's arrival have all ended.
     ///
-    /// @param arrived the value of [#sequence] when the command arrived
+    /// @param arrivalSequence the value of [#sequence] when the command arrived
     /// @throws KeyLocked if the command has to wait
-    void checkPreparedTwoPhase(long arrived) {
-        for (Open open : bySlot.values()) {
-            if (open.sequence <= arrived
+    void checkPreparedTwoPhase(long arrivalSequence) {
+        for (OpenTransaction open : bySlot.values()) {
+            if (open.sequence <= arrivalSequence
                     && open.part.header().isTwoPhase()
                     && !open.part.changes().rows().isEmpty()) {
                 throw new KeyLocked(open.part.id());
@@ -269,38 +269,38 @@ final class LockTable {
     }
 
     /// Returns whether the commands that wait for a lock should be checked again, and clears that flag.
-    boolean takeNews() {
-        boolean had = hasNews;
-        hasNews = false;
-        return had;
+    boolean takeNeedsRecheck() {
+        boolean wasNeeded = needsRecheck;
+        needsRecheck = false;
+        return wasNeeded;
     }
 
     boolean needsTicks() {
-        return !bySlot.isEmpty() || hasNews;
+        return !bySlot.isEmpty() || needsRecheck;
     }
 
     /// Reports the transactions that have not ended in time, so that they are recovered. A report goes to the
     /// transaction's coordinator, and to this node if the coordinator is unreachable or stuck.
     void report(NodeId self, GroupStep step) {
-        if (bySlot.isEmpty() || !step.now().hasReached(lookNanos)) {
+        if (bySlot.isEmpty() || !step.now().hasReached(nextCheckNanos)) {
             return;
         }
-        lookNanos = step.now().nanosAfterMillis(LOOK_MILLIS);
-        hasNews = true;
-        for (Open open : bySlot.values()) {
-            int looks = open.looks++;
+        nextCheckNanos = step.now().nanosAfterMillis(CHECK_INTERVAL_MILLIS);
+        needsRecheck = true;
+        for (OpenTransaction open : bySlot.values()) {
+            int checks = open.checks++;
             NodeId coordinator = open.part.id().coordinator();
             boolean isReachable = step.isReachable(coordinator);
             // Report an inherited commit early, because it may be old. If each leader waited the full time, a series
             // of short terms would keep it forever.
-            boolean isNewDecision = open.part.state() == Participation.State.COMMITTED && open.sequence > inherited;
-            int first = isNewDecision ? FORGET_LOOKS : REPORT_LOOKS;
-            GroupMessage.InDoubt doubt = new GroupMessage.InDoubt(open.part.header(), false);
-            if (isReachable && looks >= first && looks % REPORT_LOOKS == 0) {
-                step.send(coordinator, doubt);
+            boolean isNewDecision = open.part.state() == Participation.State.COMMITTED && open.sequence > inheritedSequence;
+            int firstReport = isNewDecision ? FORGET_CHECKS : REPORT_CHECKS;
+            GroupMessage.InDoubt inDoubt = new GroupMessage.InDoubt(open.part.header(), false);
+            if (isReachable && checks >= firstReport && checks % REPORT_CHECKS == 0) {
+                step.send(coordinator, inDoubt);
             }
-            if ((!isReachable || looks > OVERDUE_LOOKS) && looks % 2 == 1 && !coordinator.equals(self)) {
-                step.send(self, doubt);
+            if ((!isReachable || checks > OVERDUE_CHECKS) && checks % 2 == 1 && !coordinator.equals(self)) {
+                step.send(self, inDoubt);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.murmur.consensus.group;
 
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 
 /// Chooses the wall-clock time at which a group executes its commands. This time decides which keys have expired, and
 /// each log entry records it.
@@ -20,8 +20,8 @@ final class LogTime {
     ///
     /// @param loggedMillis the time of the last batch
     /// @param clockMillis the time on which most clocks of the cluster agree
-    static long now(long loggedMillis, long clockMillis, Surroundings around) {
-        boolean turnsBack = loggedMillis - clockMillis > AHEAD_MILLIS_MAX && around.mayTurnTimeBack();
+    static long now(long loggedMillis, long clockMillis, CommandEnvironment environment) {
+        boolean turnsBack = loggedMillis - clockMillis > AHEAD_MILLIS_MAX && environment.mayTurnTimeBack();
         return turnsBack ? clockMillis : Math.max(loggedMillis, clockMillis);
     }
 }

@@ -18,12 +18,12 @@ public record Moment(long wallMillis, long index) {
     }
 
     Reply asReply() {
-        return Reply.listing(Reply.number(wallMillis), Reply.number(index));
+        return Reply.array(Reply.number(wallMillis), Reply.number(index));
     }
 
     public static Moment of(Reply reply) {
-        List<Reply> parts = ((Reply.Listing) reply).elements();
-        return new Moment(((Reply.Whole) parts.get(0)).value(), ((Reply.Whole) parts.get(1)).value());
+        List<Reply> parts = ((Reply.Array) reply).elements();
+        return new Moment(((Reply.Int) parts.get(0)).value(), ((Reply.Int) parts.get(1)).value());
     }
 
     void writeTo(BytesWriter out) {

@@ -48,13 +48,13 @@ final class OpenCommands<V> {
     }
 
     /// Returns the number of the command at a position. The command with the lowest number is at position 0.
-    long numberAt(int place) {
-        return numbers[first + place];
+    long numberAt(int position) {
+        return numbers[first + position];
     }
 
     @SuppressWarnings("unchecked") // Only put stores values.
-    V valueAt(int place) {
-        return (V) Objects.requireNonNull(values[first + place]);
+    V valueAt(int position) {
+        return (V) Objects.requireNonNull(values[first + position]);
     }
 
     @Nullable

@@ -113,7 +113,7 @@ final class Participant {
                 && read.stream()
                         .filter(key -> needsLock(key) && isValidated(key, step.part()))
                         .allMatch(key -> leader.isUnchangedSince(step.moment().index(), key));
-        return isCurrent ? results : Replies.NO_LISTING;
+        return isCurrent ? results : Replies.NULL_ARRAY;
     }
 
     /// Returns whether a key that was read has to be checked for changes. Always true, unless a test disables a
@@ -134,7 +134,7 @@ final class Participant {
         List<Key> keys = keysToLock(trial);
         if (conflicts(step.header(), keys, step.waits())) {
             return TransactionStep.CONFLICT;
-        } else if (!(results instanceof Reply.Listing)) {
+        } else if (!(results instanceof Reply.Array)) {
             return results;
         } else if (step.deadlineMillis() == TransactionStep.UNTIMED) {
             vote(step.header(), keys, changesOf(trial), logged);
@@ -163,13 +163,13 @@ final class Participant {
         List<Key> keys = keysToLock(trial);
         // At a different time the commands may use additional keys. These must be unlocked and unchanged, as if they
         // had been locked from the start.
-        Set<Key> further = new LinkedHashSet<>(keys);
-        part.keys().forEach(further::remove);
-        if (locks.holderOf(further) != null
-                || !further.stream()
+        Set<Key> additional = new LinkedHashSet<>(keys);
+        part.keys().forEach(additional::remove);
+        if (locks.holderOf(additional) != null
+                || !additional.stream()
                         .allMatch(key -> leader.isUnchangedSince(step.moment().index(), key))) {
             return TransactionStep.CONFLICT;
-        } else if (results instanceof Reply.Listing) {
+        } else if (results instanceof Reply.Array) {
             vote(part.header(), keys, changesOf(trial), logged);
         }
         return results;
@@ -246,13 +246,13 @@ final class Participant {
         List<Key> locked = keysToLock(trial);
         if (conflicts(step.header(), locked, step.waits())) {
             return TransactionStep.CONFLICT;
-        } else if (!(watched instanceof Reply.Listing)) {
+        } else if (!(watched instanceof Reply.Array)) {
             return watched;
         }
         // Delete the keys that were found expired now, whether or not the transaction commits.
         logged.adopt(keys.changes(), keys.notices());
         if (step.writes()) {
-            long last = new Pages(logged, HiddenKeys.LAST_PAGE).takeNumbers(TransactionStep.PAGE_NUMBERS);
+            long last = new Pages(logged, HiddenKeys.LAST_PAGE).allocateNumbers(TransactionStep.PAGE_NUMBERS);
             rows.put(HiddenKeys.LAST_PAGE, Pages.counterAt(last));
         }
         store(new Participation(step.header(), Participation.State.LOCKED, locked, StagedChanges.NONE), logged);
@@ -264,7 +264,7 @@ final class Participant {
             return TransactionStep.CONFLICT;
         }
         // The coordinator decides whether a locked key has expired, so nothing may be deleted here.
-        Workspace keys = logged.timeless();
+        Workspace keys = logged.withoutExpiry();
         Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
         rows.put(step.row(), keys.find(step.row()));
         Key collection = step.collection();
@@ -282,7 +282,7 @@ final class Participant {
             return TransactionStep.CONFLICT;
         } else if (part.keys().stream()
                 .anyMatch(key ->
-                        !HiddenKeys.isHidden(key) && logged.surroundings().isReserved(key))) {
+                        !HiddenKeys.isHidden(key) && logged.environment().isReserved(key))) {
             throw new Aborted("TRYAGAIN", "the namespace of a key is being changed; nothing was done");
         }
         vote(part.header(), part.keys(), changes, logged);
@@ -302,12 +302,12 @@ final class Participant {
                     logged);
             return TransactionStep.COMMITTED;
         }
-        return giveUp(id, logged);
+        return abort(id, logged);
     }
 
     /// Aborts a transaction by deleting its row. If it has no row, logs that the group refuses it, in case its
     /// prepare step is only late.
-    private Reply giveUp(TransactionId id, Workspace logged) {
+    private Reply abort(TransactionId id, Workspace logged) {
         if (locks.find(id) != null) {
             logged.write(locks.rowOf(id), null);
             return TransactionStep.ABORTED;
@@ -333,7 +333,7 @@ final class Participant {
     private Reply inquire(TransactionId id, Workspace logged) {
         Participation part = locks.find(id);
         return switch (part == null ? Participation.State.LOCKED : part.state()) {
-            case LOCKED -> giveUp(id, logged);
+            case LOCKED -> abort(id, logged);
             case PREPARED -> TransactionStep.PREPARED;
             case COMMITTED -> TransactionStep.COMMITTED;
         };

@@ -2,9 +2,9 @@ package io.murmur.consensus.group;
 
 import io.murmur.consensus.group.GroupMessage.Answered;
 import io.murmur.consensus.group.GroupMessage.Declined;
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.raft.RaftReplica;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
@@ -29,7 +29,7 @@ final class PendingReplies {
 
     /// The reply to a command that has been executed, with the conditions for sending it.
     static final class Pending {
-        private final Name name;
+        private final AttemptId attemptId;
         private final Reply reply;
         private final long arrivedNanos;
         private final long ranNanos;
@@ -44,19 +44,19 @@ final class PendingReplies {
 
         /// Creates the pending reply of a command that has just finished executing.
         ///
-        /// @param beganNanos the time at which the execution started
-        Pending(HeldCommands.Arrived command, Reply reply, long beganNanos, GroupStep step) {
-            this.name = command.submit().name();
+        /// @param startNanos the time at which the execution started
+        Pending(HeldCommands.Arrived command, Reply reply, long startNanos, GroupStep step) {
+            this.attemptId = command.submit().attemptId();
             this.reply = reply;
-            this.arrivedNanos = command.nanos();
+            this.arrivedNanos = command.arrivedNanos();
             this.sentNanos = step.runningNanos();
-            this.ranNanos = sentNanos - beganNanos;
+            this.ranNanos = sentNanos - startNanos;
         }
     }
 
     private final RaftReplica raft;
     private final Safeguards safeguards;
-    private final Surroundings surroundings;
+    private final CommandEnvironment environment;
     private final ArrayDeque<Pending> writes = new ArrayDeque<>();
     private final ArrayDeque<Pending> reads = new ArrayDeque<>();
 
@@ -67,20 +67,20 @@ final class PendingReplies {
     PendingReplies(RaftReplica raft, GroupSettings settings) {
         this.raft = raft;
         this.safeguards = settings.safeguards();
-        this.surroundings = settings.surroundings();
+        this.environment = settings.environment();
     }
 
     /// Adds a reply that is stored in the entry at `index`.
-    void addLogged(Pending one, long index) {
-        one.index = index;
-        writes.add(one);
-        newWrites.add(one);
+    void addLogged(Pending pending, long index) {
+        pending.index = index;
+        writes.add(pending);
+        newWrites.add(pending);
     }
 
     /// Adds the reply of a command that changed nothing, and that read changes of entries up to `index`.
-    void addRead(Pending one, long index) {
-        one.index = index;
-        newReads.add(one);
+    void addRead(Pending pending, long index) {
+        pending.index = index;
+        newReads.add(pending);
     }
 
     /// Ends the open batch. If it has reads, starts one round in which the followers confirm the leader for all of
@@ -91,51 +91,51 @@ final class PendingReplies {
         }
         long nanos = step.runningNanos();
         long round = !newReads.isEmpty() && safeguards.has(Safeguard.CONFIRM_READS) ? raft.confirm() : 0;
-        for (Pending one : newWrites) {
-            one.sentNanos = nanos;
+        for (Pending pending : newWrites) {
+            pending.sentNanos = nanos;
         }
-        for (Pending one : newReads) {
-            one.sentNanos = nanos;
-            one.round = round;
-            reads.add(one);
+        for (Pending pending : newReads) {
+            pending.sentNanos = nanos;
+            pending.round = round;
+            reads.add(pending);
         }
         newWrites.clear();
         newReads.clear();
     }
 
     /// Sends the replies that are due.
-    void answer(GroupStep step) {
+    void sendDue(GroupStep step) {
         // For a write, the leader's own sync counts as waiting for the majority. For a read, it counts as queueing.
-        answer(writes, true, step.lastSyncNanos(), step);
-        answer(reads, safeguards.has(Safeguard.ANSWER_WHAT_IS_COMMITTED), 0, step);
+        sendDue(writes, true, step.lastSyncNanos(), step);
+        sendDue(reads, safeguards.has(Safeguard.ANSWER_AFTER_COMMIT), 0, step);
     }
 
-    private void answer(ArrayDeque<Pending> queue, boolean waits, long syncNanos, GroupStep step) {
-        if (!isDue(queue.peek(), waits)) {
+    private void sendDue(ArrayDeque<Pending> queue, boolean waitsForCommit, long syncNanos, GroupStep step) {
+        if (!isDue(queue.peek(), waitsForCommit)) {
             return;
         }
         // The input of this step made the replies due. The time that it waited for this thread counts as queueing.
         long dueNanos = step.arrivedNanos();
         long nanos = step.runningNanos();
-        boolean isDetailed = surroundings.reportsQueueTime();
-        while (isDue(queue.peek(), waits)) {
-            Pending one = queue.remove();
-            long total = nanos - one.arrivedNanos;
-            long majority = Math.min(Math.max(syncNanos, dueNanos - one.sentNanos), nanos - one.sentNanos);
-            long queued = total - one.ranNanos - majority;
+        boolean isDetailed = environment.reportsQueueTime();
+        while (isDue(queue.peek(), waitsForCommit)) {
+            Pending pending = queue.remove();
+            long total = nanos - pending.arrivedNanos;
+            long majority = Math.min(Math.max(syncNanos, dueNanos - pending.sentNanos), nanos - pending.sentNanos);
+            long queued = total - pending.ranNanos - majority;
             step.send(
-                    one.name.caller().node(),
+                    pending.attemptId.caller().node(),
                     isDetailed
                             ? new Answered(
-                                    one.name, one.reply, microsOf(total), microsOf(queued), microsOf(one.ranNanos))
-                            : new Answered(one.name, one.reply, microsOf(total)));
+                                    pending.attemptId, pending.reply, microsOf(total), microsOf(queued), microsOf(pending.ranNanos))
+                            : new Answered(pending.attemptId, pending.reply, microsOf(total)));
         }
     }
 
-    private boolean isDue(@Nullable Pending one, boolean waits) {
-        return one != null
-                && (!waits || one.index <= raft.commitIndex())
-                && (one.round == 0 || one.round <= raft.confirmedRound());
+    private boolean isDue(@Nullable Pending pending, boolean waitsForCommit) {
+        return pending != null
+                && (!waitsForCommit || pending.index <= raft.commitIndex())
+                && (pending.round == 0 || pending.round <= raft.confirmedRound());
     }
 
     private static long microsOf(long nanos) {
@@ -144,10 +144,10 @@ final class PendingReplies {
 
     /// Declines all pending commands when the term ends. Each caller learns that its command may have run, and
     /// resends it.
-    void decline(GroupStep step) {
-        for (Collection<Pending> some : List.of(writes, reads, newReads)) {
-            some.forEach(one -> step.send(one.name.caller().node(), new Declined(one.name, true, raft.leader())));
-            some.clear();
+    void declineAll(GroupStep step) {
+        for (Collection<Pending> replies : List.of(writes, reads, newReads)) {
+            replies.forEach(pending -> step.send(pending.attemptId.caller().node(), new Declined(pending.attemptId, true, raft.leader())));
+            replies.clear();
         }
         newWrites.clear();
     }

@@ -8,7 +8,7 @@ import java.util.List;
 public interface Requester {
 
     /// Sends a client's request. The reply or the timeout is reported through a later [CallerStep].
-    void submit(GroupRequest call, int timeoutMillis, CallerStep step);
+    void submit(GroupRequest request, int timeoutMillis, CallerStep step);
 
     /// Handles a message from a replica.
     void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step);

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class ResultMemory {
 
     /// A reply, and the index of the log entry that contains it.
-    record Known(Reply reply, long index) {}
+    record LoggedReply(Reply reply, long index) {}
 
     /// The replies for the latest process of each node, sorted by node.
-    private final List<OpenCommands<Known>> processes = new ArrayList<>(3);
+    private final List<OpenCommands<LoggedReply>> processes = new ArrayList<>(3);
 
-    private @Nullable OpenCommands<Known> processOf(NodeId node) {
-        for (OpenCommands<Known> process : processes) {
+    private @Nullable OpenCommands<LoggedReply> processOf(NodeId node) {
+        for (OpenCommands<LoggedReply> process : processes) {
             if (process.node.equals(node)) {
                 return process;
             }
@@ -37,7 +37,7 @@ public final class ResultMemory {
     /// process, and a result for an older process is ignored.
     void add(Result result, long index) {
         Caller caller = result.caller();
-        OpenCommands<Known> process = processOf(caller.node());
+        OpenCommands<LoggedReply> process = processOf(caller.node());
         if (process == null || process.start < caller.start()) {
             processes.remove(process);
             process = new OpenCommands<>(caller);
@@ -46,34 +46,34 @@ public final class ResultMemory {
         }
         if (process.start == caller.start()) {
             process.raiseFloor(result.floor());
-            process.put(result.number(), new Known(result.reply(), index));
+            process.put(result.number(), new LoggedReply(result.reply(), index));
         }
     }
 
     /// Returns the logged reply to a command, or null if there is none.
     @Nullable
-    Known find(Caller caller, long number) {
-        OpenCommands<Known> process = processOf(caller.node());
+    LoggedReply find(Caller caller, long number) {
+        OpenCommands<LoggedReply> process = processOf(caller.node());
         return process == null || process.start != caller.start() ? null : process.get(number);
     }
 
     /// Returns whether the reply to a command may have been dropped, because the command is below its caller's floor
     /// or the caller has been replaced by a newer process.
     boolean mayHaveForgotten(Caller caller, long number) {
-        OpenCommands<Known> process = processOf(caller.node());
+        OpenCommands<LoggedReply> process = processOf(caller.node());
         return process != null
                 && (process.start > caller.start() || (process.start == caller.start() && number < process.floor()));
     }
 
     /// Returns the highest start number with which a node has logged a command, or 0 if it has logged none.
     long startOf(NodeId node) {
-        OpenCommands<Known> process = processOf(node);
+        OpenCommands<LoggedReply> process = processOf(node);
         return process == null ? 0 : process.start;
     }
 
     void writeTo(BytesWriter out) {
         out.varint(processes.size());
-        for (OpenCommands<Known> process : processes) {
+        for (OpenCommands<LoggedReply> process : processes) {
             out.i64(process.node.bits())
                     .varint(process.start)
                     .varint(process.floor())
@@ -89,13 +89,13 @@ public final class ResultMemory {
         ResultMemory memory = new ResultMemory();
         int count = in.count(in.remaining());
         for (int i = 0; i < count; i++) {
-            OpenCommands<Known> process = new OpenCommands<>(Caller.readFrom(in));
+            OpenCommands<LoggedReply> process = new OpenCommands<>(Caller.readFrom(in));
             process.raiseFloor(in.varint());
             int results = in.count(in.remaining());
             for (int j = 0; j < results; j++) {
                 long number = in.varint();
                 long index = in.varint();
-                process.put(number, new Known(ReplyFormat.read(in), index));
+                process.put(number, new LoggedReply(ReplyFormat.read(in), index));
             }
             memory.processes.add(process);
         }

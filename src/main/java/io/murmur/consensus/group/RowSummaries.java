@@ -7,7 +7,7 @@ import io.murmur.consensus.group.GroupMessage.Digests;
 import io.murmur.consensus.group.GroupMessage.Held;
 import io.murmur.consensus.group.GroupMessage.HeldRow;
 import io.murmur.consensus.group.GroupMessage.RowDigest;
-import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.consensus.group.GroupMessage.ReplicaStatus;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
@@ -37,17 +37,17 @@ public final class RowSummaries {
     /// Returns the digests of a page of rows. Ends the page early if the keys would make the reply too large.
     ///
     /// @param upTo the last key that the page covers, or null if there are no more keys
-    public static Digests digests(long question, Standing standing, List<KeyedRow> rows, @Nullable Key upTo) {
+    public static Digests digests(long requestId, ReplicaStatus status, List<KeyedRow> rows, @Nullable Key upTo) {
         List<RowDigest> digests = new ArrayList<>(rows.size());
         long bytes = 0;
-        for (KeyedRow one : rows) {
-            digests.add(new RowDigest(one.key(), one.row().index(), digestOf(one.row())));
-            bytes += one.key().length();
+        for (KeyedRow keyedRow : rows) {
+            digests.add(new RowDigest(keyedRow.key(), keyedRow.row().index(), digestOf(keyedRow.row())));
+            bytes += keyedRow.key().length();
             if (bytes >= Rows.PAGE_BYTES) {
-                return new Digests(question, standing, digests, one.key());
+                return new Digests(requestId, status, digests, keyedRow.key());
             }
         }
-        return new Digests(question, standing, digests, upTo);
+        return new Digests(requestId, status, digests, upTo);
     }
 
     private static long digestOf(Row row) {
@@ -58,7 +58,7 @@ public final class RowSummaries {
     }
 
     /// Returns summaries of the requested keys. Stops early once the rows that it has read reach the size of a page.
-    public static Held held(AskHeld ask, Standing standing, Rows rows, Contents contents) {
+    public static Held held(AskHeld ask, ReplicaStatus status, Rows rows, Contents contents) {
         List<HeldRow> held = new ArrayList<>(ask.keys().size());
         long bytes = 0;
         for (Key key : ask.keys()) {
@@ -69,7 +69,7 @@ public final class RowSummaries {
                 break;
             }
         }
-        return new Held(ask.question(), standing, held);
+        return new Held(ask.requestId(), status, held);
     }
 
     /// Returns the [Contents] of a group that stores each key and each page of a collection as a row of its own.

@@ -39,7 +39,7 @@ public interface Rows {
     /// Returns keys whose expiry time has been reached at `wallMillis`.
     ///
     /// @param limit the most keys to return
-    List<Key> endedBy(long wallMillis, int limit);
+    List<Key> expiredBy(long wallMillis, int limit);
 
     /// Returns a page of rows in the order of their keys. Large rows make the page shorter than its limit. Only the
     /// last page is empty.

@@ -1,6 +1,6 @@
 package io.murmur.consensus.group;
 
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
@@ -32,7 +32,7 @@ public final class SeenCommands {
         private long term;
         /// The reply if the command has been executed but not logged, and otherwise null.
         private @Nullable Reply unlogged;
-        private long answerBytes;
+        private long replyBytes;
 
         private Seen(int attempt, long after) {
             this.attempt = attempt;
@@ -41,51 +41,51 @@ public final class SeenCommands {
     }
 
     /// The commands of the latest process of one node.
-    private static final class OfCaller {
+    private static final class CallerState {
         private final OpenCommands<Seen> commands;
         /// The total size of the replies to `commands`.
-        private long answerBytes;
+        private long replyBytes;
         /// The highest start number among the processes that this one has replaced, or 0 if there were none.
-        private final long replaced;
+        private final long replacedStart;
 
-        private OfCaller(Caller caller, long replaced) {
+        private CallerState(Caller caller, long replacedStart) {
             this.commands = new OpenCommands<>(caller);
-            this.replaced = replaced;
+            this.replacedStart = replacedStart;
         }
 
         private void forgetBelow(long floor) {
             for (int i = 0; i < commands.size() && commands.numberAt(i) < floor; i++) {
-                answerBytes -= commands.valueAt(i).answerBytes;
+                replyBytes -= commands.valueAt(i).replyBytes;
             }
             commands.raiseFloor(floor);
         }
     }
 
-    private final LookupTable<NodeId, OfCaller> processes = new LookupTable<>();
+    private final LookupTable<NodeId, CallerState> processes = new LookupTable<>();
 
     /// Records the arrival of a command.
     ///
     /// @return false if the command must not be handled: this attempt or a later one has arrived before, the command
     ///     is below its caller's floor, or the caller's node has used a higher start number
     public boolean add(Submit submit) {
-        Name name = submit.name();
-        OfCaller process = processes.get(name.caller().node());
-        if (process == null || process.commands.start < name.caller().start()) {
-            process = new OfCaller(name.caller(), process == null ? 0 : process.commands.start);
-            processes.put(name.caller().node(), process);
+        AttemptId attemptId = submit.attemptId();
+        CallerState process = processes.get(attemptId.caller().node());
+        if (process == null || process.commands.start < attemptId.caller().start()) {
+            process = new CallerState(attemptId.caller(), process == null ? 0 : process.commands.start);
+            processes.put(attemptId.caller().node(), process);
         }
-        if (process.commands.start > name.caller().start()) {
+        if (process.commands.start > attemptId.caller().start()) {
             return false;
         }
         process.forgetBelow(submit.floor());
-        Seen seen = process.commands.get(name.number());
-        if (name.number() < process.commands.floor() || (seen != null && seen.attempt >= name.attempt())) {
+        Seen seen = process.commands.get(attemptId.number());
+        if (attemptId.number() < process.commands.floor() || (seen != null && seen.attempt >= attemptId.attempt())) {
             return false;
         }
         if (seen == null) {
-            process.commands.put(name.number(), new Seen(name.attempt(), submit.after()));
+            process.commands.put(attemptId.number(), new Seen(attemptId.attempt(), submit.after()));
         } else {
-            seen.attempt = name.attempt();
+            seen.attempt = attemptId.attempt();
             seen.after = submit.after();
         }
         return true;
@@ -93,47 +93,47 @@ public final class SeenCommands {
 
     /// Returns the refusal to send if another process of the caller's node has used a higher start number, and
     /// otherwise null.
-    public GroupMessage.@Nullable Outdated outdated(Name name) {
-        OfCaller process = processes.get(name.caller().node());
-        long start = name.caller().start();
+    public GroupMessage.@Nullable Outdated outdated(AttemptId attemptId) {
+        CallerState process = processes.get(attemptId.caller().node());
+        long start = attemptId.caller().start();
         return process == null || process.commands.start <= start
                 ? null
-                : new GroupMessage.Outdated(name, start <= process.replaced, process.commands.start);
+                : new GroupMessage.Outdated(attemptId, start <= process.replacedStart, process.commands.start);
     }
 
     /// Returns the reply of a command that this replica executed in `term` without logging it, or null if there is
     /// none.
     @Nullable
-    Reply unloggedReply(Name name, long term) {
-        Seen seen = find(name.caller(), name.number());
+    Reply unloggedReply(AttemptId attemptId, long term) {
+        Seen seen = find(attemptId.caller(), attemptId.number());
         return seen != null && seen.term == term ? seen.unlogged : null;
     }
 
     private @Nullable Seen find(Caller caller, long number) {
-        OfCaller process = processes.get(caller.node());
+        CallerState process = processes.get(caller.node());
         return process == null || process.commands.start != caller.start() ? null : process.commands.get(number);
     }
 
     /// Records that a command has been executed.
     ///
     /// @param isLogged whether the reply is stored in a log entry
-    public void ran(Name name, long term, Reply answer, boolean isLogged) {
-        OfCaller process = processes.get(name.caller().node());
-        Seen seen = find(name.caller(), name.number());
+    public void noteExecuted(AttemptId attemptId, long term, Reply reply, boolean isLogged) {
+        CallerState process = processes.get(attemptId.caller().node());
+        Seen seen = find(attemptId.caller(), attemptId.number());
         if (process != null && seen != null) {
             seen.term = term;
-            seen.unlogged = isLogged ? null : answer;
-            process.answerBytes -= seen.answerBytes;
-            seen.answerBytes = Replies.weightOf(answer);
-            process.answerBytes += seen.answerBytes;
+            seen.unlogged = isLogged ? null : reply;
+            process.replyBytes -= seen.replyBytes;
+            seen.replyBytes = Replies.weightOf(reply);
+            process.replyBytes += seen.replyBytes;
         }
     }
 
     /// Returns the total size of the replies that the caller has not confirmed yet. A caller confirms replies by
     /// sending a higher floor.
     public long unconfirmedBytes(Caller caller) {
-        OfCaller process = processes.get(caller.node());
-        return process == null || process.commands.start != caller.start() ? 0 : process.answerBytes;
+        CallerState process = processes.get(caller.node());
+        return process == null || process.commands.start != caller.start() ? 0 : process.replyBytes;
     }
 
     /// Returns whether this replica executed a command in `term`.

@@ -41,13 +41,13 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
     /// Returns a copy that includes the network time to a leader on another node. A busy leader can only estimate how
     /// long a command waited in its socket, so the leader's times are capped at the measured round trip.
     ///
-    /// @param awayNanos the time from sending the command until now
-    /// @param arrivedNanos the time from sending the command until its reply reached this node
-    Served overLink(long awayNanos, long arrivedNanos) {
-        long there = Math.min(nanos, awayNanos);
-        long ran = Math.min(ranNanos, there);
-        long queued = Math.max(0, queuedNanos - (nanos - there));
-        return new Served(leader, there, queued, ran, Math.max(0, arrivedNanos - there));
+    /// @param elapsedNanos the time from sending the command until now
+    /// @param roundTripNanos the time from sending the command until its reply reached this node
+    Served withNetworkTime(long elapsedNanos, long roundTripNanos) {
+        long atLeader = Math.min(nanos, elapsedNanos);
+        long ran = Math.min(ranNanos, atLeader);
+        long queued = Math.max(0, queuedNanos - (nanos - atLeader));
+        return new Served(leader, atLeader, queued, ran, Math.max(0, roundTripNanos - atLeader));
     }
 
     /// Returns the time spent waiting for a majority, either to persist the command's changes or to confirm the

@@ -21,7 +21,7 @@ final class SnapshotReceiver {
     private static final int RESEND_MILLIS_MAX = 5_000;
     /// The longest pause between two requests, however low the rate limit is. After a longer silence, the
     /// [SnapshotSender] could forget the transfer.
-    private static final int REST_MILLIS_MAX = 5_000;
+    private static final int PAUSE_MILLIS_MAX = 5_000;
 
     private static final int SCAN_ROWS_MAX = 500;
 
@@ -30,17 +30,17 @@ final class SnapshotReceiver {
     private final Rows rows;
     private final Safeguards safeguards;
     /// The number of the last page that was applied, or 0 before the first page.
-    private long taken;
+    private long appliedPage;
     private int resendMillis = RESEND_MILLIS;
     /// The time at which the next request is due.
-    private long againNanos;
+    private long nextRequestNanos;
     /// The time until which the rate limit may delay the next request.
-    private long restNanos;
+    private long pauseEndNanos;
 
     /// The state that came with the last page, or null unless a complete snapshot waits to be stored.
-    private GroupMessage.@Nullable End end;
+    private GroupMessage.@Nullable SnapshotEnd end;
     /// Whether the rows form one consistent state, and no further page has been requested since.
-    private boolean isWhole;
+    private boolean isConsistent;
 
     /// Starts a transfer.
     ///
@@ -50,14 +50,14 @@ final class SnapshotReceiver {
         this.term = term;
         this.id = id;
         this.rows = rows;
-        this.againNanos = step.now().nanos();
-        this.restNanos = step.now().nanosAfterMillis(REST_MILLIS_MAX);
+        this.nextRequestNanos = step.now().nanos();
+        this.pauseEndNanos = step.now().nanosAfterMillis(PAUSE_MILLIS_MAX);
     }
 
     /// Returns whether the rate limit may delay the next request. It may not while the transfer lags behind the
     /// writes of clients, or after a long pause.
-    boolean mayRest(RaftStep step) {
-        return !step.now().hasReached(restNanos);
+    boolean mayPause(RaftStep step) {
+        return !step.now().hasReached(pauseEndNanos);
     }
 
     /// Requests the next page if a request is due. Resends a request at growing intervals, because the page may be
@@ -65,22 +65,22 @@ final class SnapshotReceiver {
     ///
     /// @param since see [AskRows]
     void tick(NodeId leader, boolean isMember, long since, RaftStep step) {
-        if (end == null && step.now().hasReached(againNanos)) {
-            againNanos = step.now().nanosAfterMillis(resendMillis);
+        if (end == null && step.now().hasReached(nextRequestNanos)) {
+            nextRequestNanos = step.now().nanosAfterMillis(resendMillis);
             resendMillis = Math.min(2 * resendMillis, RESEND_MILLIS_MAX);
             // The leader keeps the requested page for resending. It would be older than any entries that are applied
             // in the meantime.
-            isWhole &= !safeguards.has(Safeguard.REFUSE_PAGE_BEHIND_LOG);
-            step.send(leader, new AskRows(term, isMember, id, since, taken));
+            isConsistent &= !safeguards.has(Safeguard.REFUSE_PAGE_BEHIND_LOG);
+            step.send(leader, new AskRows(term, isMember, id, since, appliedPage));
         }
     }
 
     /// Applies a page to the rows. Ignores any page other than the expected next one.
-    void take(Page page, RaftStep step) {
-        if (page.fetch() != id || page.previous() != taken || end != null) {
+    void apply(Page page, RaftStep step) {
+        if (page.transferId() != id || page.previous() != appliedPage || end != null) {
             return;
         }
-        taken = page.number();
+        appliedPage = page.number();
         if (page.range() != null) {
             replace(page.range());
         }
@@ -92,17 +92,17 @@ final class SnapshotReceiver {
             }
         });
         end = page.end();
-        isWhole = end != null;
+        isConsistent = end != null;
         resendMillis = RESEND_MILLIS;
-        againNanos = step.now().nanos();
-        restNanos = step.now().nanosAfterMillis(page.range() == null ? 0 : REST_MILLIS_MAX);
+        nextRequestNanos = step.now().nanos();
+        pauseEndNanos = step.now().nanosAfterMillis(page.range() == null ? 0 : PAUSE_MILLIS_MAX);
     }
 
     private void replace(Range range) {
-        TreeSet<Key> kept = new TreeSet<>(range.same());
-        range.rows().forEach(one -> kept.add(one.key()));
+        TreeSet<Key> kept = new TreeSet<>(range.unchangedKeys());
+        range.rows().forEach(keyedRow -> kept.add(keyedRow.key()));
         removeOthers(range, kept);
-        range.rows().forEach(one -> rows.put(one.key(), one.row()));
+        range.rows().forEach(keyedRow -> rows.put(keyedRow.key(), keyedRow.row()));
     }
 
     /// Deletes the local rows in a range whose keys the leader does not have.
@@ -111,10 +111,10 @@ final class SnapshotReceiver {
         Key upTo = range.upTo();
         boolean hasMore = true;
         while (hasMore) {
-            List<KeyedRow> held = rows.after(new WantedRows(from, SCAN_ROWS_MAX));
-            hasMore = !held.isEmpty();
-            for (KeyedRow one : held) {
-                from = one.key();
+            List<KeyedRow> localRows = rows.after(new WantedRows(from, SCAN_ROWS_MAX));
+            hasMore = !localRows.isEmpty();
+            for (KeyedRow keyedRow : localRows) {
+                from = keyedRow.key();
                 if (upTo != null && from.compareTo(upTo) > 0) {
                     return;
                 }
@@ -126,7 +126,7 @@ final class SnapshotReceiver {
     }
 
     /// Returns the state that came with the last page, or null unless a complete snapshot waits to be stored.
-    GroupMessage.@Nullable End end() {
+    GroupMessage.@Nullable SnapshotEnd end() {
         return end;
     }
 
@@ -138,7 +138,7 @@ final class SnapshotReceiver {
 
     /// Returns whether the rows form one consistent state. Only then can the transfer continue after log entries have
     /// been applied to them.
-    boolean isWhole() {
-        return isWhole;
+    boolean isConsistent() {
+        return isConsistent;
     }
 }

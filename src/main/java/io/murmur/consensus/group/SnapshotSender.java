@@ -1,7 +1,7 @@
 package io.murmur.consensus.group;
 
 import io.murmur.consensus.group.GroupMessage.AskRows;
-import io.murmur.consensus.group.GroupMessage.End;
+import io.murmur.consensus.group.GroupMessage.SnapshotEnd;
 import io.murmur.consensus.group.GroupMessage.Page;
 import io.murmur.consensus.group.GroupMessage.Range;
 import io.murmur.consensus.raft.RaftReplica;
@@ -43,19 +43,19 @@ final class SnapshotSender {
 
     /// The state of the transfer to one replica.
     private static final class Receiver {
-        private final long fetch;
+        private final long transferId;
         /// The number of the last page that the replica had applied when this object was created.
-        private final long before;
+        private final long initialPage;
         /// The index of the entry that a majority without the replica must have before any page is sent, or 0 if
         /// there is no such condition. It is reset to 0 once the condition holds, because in a later epoch there may
         /// be no majority without the replica.
         private long neededIndex;
         /// The request that has not been answered yet, or null.
-        private @Nullable AskRows asked;
+        private @Nullable AskRows pendingRequest;
         /// Whether rows for the next page are being read from disk.
         private boolean isLoading;
         /// The time at which the transfer is dropped unless another request arrives.
-        private long silentNanos;
+        private long expiryNanos;
         /// The last page that was sent. It is resent until the replica has applied it.
         private @Nullable Page sent;
         /// The last key that was sent, or null before the first key.
@@ -65,16 +65,16 @@ final class SnapshotSender {
         private final TreeSet<Key> changed = new TreeSet<>();
 
         private Receiver(AskRows ask, long neededIndex) {
-            this.fetch = ask.fetch();
-            this.before = ask.taken();
+            this.transferId = ask.transferId();
+            this.initialPage = ask.appliedPage();
             this.neededIndex = neededIndex;
         }
 
         /// Returns whether a request continues this transfer.
-        private boolean isAskedBy(AskRows ask) {
-            long taken = ask.taken();
-            return fetch == ask.fetch()
-                    && (sent == null ? taken == before : taken == sent.previous() || taken == sent.number());
+        private boolean isContinuedBy(AskRows ask) {
+            long appliedPage = ask.appliedPage();
+            return transferId == ask.transferId()
+                    && (sent == null ? appliedPage == initialPage : appliedPage == sent.previous() || appliedPage == sent.number());
         }
 
         private void note(Key key) {
@@ -100,7 +100,7 @@ final class SnapshotSender {
     void ask(NodeId from, AskRows ask, RaftStep step) {
         Receiver receiver = receivers.get(from);
         boolean mustWait = !ask.isMember() && safeguards.has(Safeguard.FILL_AFTER_MAJORITY);
-        if (receiver == null || !receiver.isAskedBy(ask)) {
+        if (receiver == null || !receiver.isContinuedBy(ask)) {
             receiver = new Receiver(ask, mustWait ? raft.append(Value.EMPTY, step) : 0);
             receivers.put(from, receiver);
         }
@@ -108,9 +108,9 @@ final class SnapshotSender {
             // A recovery may have begun since the replica first asked.
             receiver.neededIndex = 0;
         }
-        receiver.asked = ask;
-        receiver.silentNanos = step.now().nanosAfterMillis(SILENCE_MILLIS);
-        raft.rest(from, step);
+        receiver.pendingRequest = ask;
+        receiver.expiryNanos = step.now().nanosAfterMillis(SILENCE_MILLIS);
+        raft.pauseReplication(from, step);
     }
 
     /// Records that a committed entry has changed a key.
@@ -132,7 +132,7 @@ final class SnapshotSender {
         }
         receivers
                 .entrySet()
-                .removeIf(one -> step.now().hasReached(one.getValue().silentNanos)
+                .removeIf(one -> step.now().hasReached(one.getValue().expiryNanos)
                         || one.getValue().changed.size() > CHANGED_MAX);
         receivers.forEach((node, receiver) -> {
             if (receiver.neededIndex > 0 && Math.min(applied, raft.heldWithout(node)) >= receiver.neededIndex) {
@@ -148,17 +148,17 @@ final class SnapshotSender {
     /// replica has not applied it. If the next page needs rows from disk, starts to load them instead.
     private void sendPage(
             NodeId node, Receiver receiver, long applied, long wallMillis, ResultMemory results, GroupStep step) {
-        AskRows ask = receiver.asked;
+        AskRows ask = receiver.pendingRequest;
         if (ask == null) {
             return;
         }
         try {
             Page page = receiver.sent;
-            if (page == null || page.number() == ask.taken()) {
-                page = next(receiver, ask, applied, wallMillis, results);
+            if (page == null || page.number() == ask.appliedPage()) {
+                page = nextPage(receiver, ask, applied, wallMillis, results);
                 receiver.sent = page;
             }
-            receiver.asked = null;
+            receiver.pendingRequest = null;
             step.send(node, page);
         } catch (RowOnDisk missing) {
             receiver.isLoading = true;
@@ -166,14 +166,14 @@ final class SnapshotSender {
         }
     }
 
-    private Page next(Receiver receiver, AskRows ask, long applied, long wallMillis, ResultMemory results) {
+    private Page nextPage(Receiver receiver, AskRows ask, long applied, long wallMillis, ResultMemory results) {
         // Read the range first. If it throws RowOnDisk, the state of the transfer must still be unchanged.
-        boolean hasRoom = receiver.changed.size() < PAGE_ROWS_MAX;
-        Range range = hasRoom && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
+        boolean hasSpace = receiver.changed.size() < PAGE_ROWS_MAX;
+        Range range = hasSpace && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
         SortedMap<Key, @Nullable Row> changes = changesFor(receiver);
         boolean isLast = receiver.changed.isEmpty() && receiver.hasAllKeys;
-        End end = isLast ? new End(applied, raft.termAt(applied), wallMillis, results.copy()) : null;
-        return new Page(raft.term(), ask.fetch(), ++lastPage, ask.taken(), range, changes, end);
+        SnapshotEnd end = isLast ? new SnapshotEnd(applied, raft.termAt(applied), wallMillis, results.copy()) : null;
+        return new Page(raft.term(), ask.transferId(), ++lastPage, ask.appliedPage(), range, changes, end);
     }
 
     private SortedMap<Key, @Nullable Row> changesFor(Receiver receiver) {
@@ -194,14 +194,14 @@ final class SnapshotSender {
         receiver.hasAllKeys = page.isEmpty();
         receiver.upTo = page.isEmpty() ? null : page.getLast().key();
         List<KeyedRow> changed = new ArrayList<>();
-        List<Key> same = new ArrayList<>();
+        List<Key> unchangedKeys = new ArrayList<>();
         for (KeyedRow one : page) {
             if (one.row().index() > since) {
                 changed.add(one);
             } else {
-                same.add(one.key());
+                unchangedKeys.add(one.key());
             }
         }
-        return new Range(after, receiver.upTo, changed, same);
+        return new Range(after, receiver.upTo, changed, unchangedKeys);
     }
 }

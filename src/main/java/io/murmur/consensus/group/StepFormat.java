@@ -132,18 +132,18 @@ public final class StepFormat {
     }
 
     /// Writes the number of elements, followed by each element.
-    public static <T> void writeList(Collection<T> all, BiConsumer<T, BytesWriter> one, BytesWriter out) {
-        out.varint(all.size());
-        all.forEach(element -> one.accept(element, out));
+    public static <T> void writeList(Collection<T> elements, BiConsumer<T, BytesWriter> one, BytesWriter out) {
+        out.varint(elements.size());
+        elements.forEach(element -> one.accept(element, out));
     }
 
     /// Reads a list that [#writeList] has written.
     public static <T> List<T> readList(BytesReader in, Function<BytesReader, T> one) {
         int count = in.count(in.remaining());
-        List<T> all = new ArrayList<>(count);
+        List<T> elements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            all.add(one.apply(in));
+            elements.add(one.apply(in));
         }
-        return all;
+        return elements;
     }
 }

@@ -12,15 +12,15 @@ import java.util.List;
 public record TimedVote(Moment locked, long validUntilMillis, Reply results) {
 
     public boolean isPrepared() {
-        return results instanceof Reply.Listing;
+        return results instanceof Reply.Array;
     }
 
     Reply asReply() {
-        return Reply.listing(locked.asReply(), Reply.number(validUntilMillis), results);
+        return Reply.array(locked.asReply(), Reply.number(validUntilMillis), results);
     }
 
     public static TimedVote of(Reply reply) {
-        List<Reply> parts = ((Reply.Listing) reply).elements();
-        return new TimedVote(Moment.of(parts.get(0)), ((Reply.Whole) parts.get(1)).value(), parts.get(2));
+        List<Reply> parts = ((Reply.Array) reply).elements();
+        return new TimedVote(Moment.of(parts.get(0)), ((Reply.Int) parts.get(1)).value(), parts.get(2));
     }
 }

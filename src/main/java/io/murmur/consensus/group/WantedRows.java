@@ -24,7 +24,7 @@ public record WantedRows(@Nullable Key key, int limit, int databases) {
     }
 
     /// Returns a page with the same limit and databases that starts after `last`.
-    public WantedRows behind(Key last) {
+    public WantedRows startingAfter(Key last) {
         return new WantedRows(last, limit, databases);
     }
 }

@@ -30,27 +30,27 @@ final class Acceptor {
 
     private final Registers registers;
     private final Ledger ledger;
-    private final Site site;
+    private final ReplicaContext context;
 
     /// The promises for individual keys, oldest first.
     private final LinkedHashMap<Key, Promise> promises = new LinkedHashMap<>();
 
     /// The minimum promise, which applies to all keys.
-    private Ballot floor;
+    private Ballot minPromise;
 
     /// The minimum promise for keys that have neither a row nor a promise of their own. The acceptor accepts only
     /// later ballots for such keys.
-    private Ballot absentFloor = Ballot.NONE;
+    private Ballot minPromiseIfAbsent = Ballot.NONE;
 
     private long age;
     private long purges;
 
-    Acceptor(Registers registers, Ledger ledger, Site site) {
+    Acceptor(Registers registers, Ledger ledger, ReplicaContext context) {
         this.registers = registers;
         this.ledger = ledger;
-        this.site = site;
-        this.floor = site.safeguards.has(Safeguard.PROMISE_OUTLIVES_PROCESS)
-                ? ledger.pledges().ceiling()
+        this.context = context;
+        this.minPromise = context.safeguards.has(Safeguard.PROMISE_OUTLIVES_PROCESS)
+                ? ledger.state().ceiling()
                 : Ballot.NONE;
     }
 
@@ -58,11 +58,11 @@ final class Acceptor {
     /// or if a [Sweep] has filled it since. A joining replica must have been filled for the current move, because its
     /// rows may be left from an earlier move.
     boolean isVoter() {
-        Ledger.Pledges now = ledger.pledges();
-        return now.memory() == Ledger.Memory.WHOLE
-                && (!site.isCopied()
-                        || now.filledEpoch() == site.epoch()
-                        || !site.safeguards.has(Safeguard.FILL_FROM_SCRATCH));
+        Ledger.AcceptorState state = ledger.state();
+        return state.memory() == Ledger.Memory.WHOLE
+                && (!context.isBeingCopied()
+                        || state.filledEpoch() == context.epoch()
+                        || !context.safeguards.has(Safeguard.FILL_FROM_SCRATCH));
     }
 
     /// Returns the last accepted proposal for a key, or [Proposal#NONE].
@@ -79,72 +79,72 @@ final class Acceptor {
     }
 
     /// Returns the higher of the two minimum promises. Neither of them refuses a later ballot.
-    Ballot floor() {
-        return floor.max(absentFloor);
+    Ballot minPromise() {
+        return minPromise.max(minPromiseIfAbsent);
     }
 
     /// Handles a read, a prepare or an accept, and returns the reply.
-    PaxosMessage.Answer on(PaxosMessage.Ask ask) {
-        Proposal held = held(ask.key());
-        return switch (ask) {
-            case PaxosMessage.Read _ -> new PaxosMessage.Holds(ask.question(), held.ballot());
+    PaxosMessage.Answer handle(PaxosMessage.Ask request) {
+        Proposal held = held(request.key());
+        return switch (request) {
+            case PaxosMessage.Read _ -> new PaxosMessage.Holds(request.requestId(), held.ballot());
             case PaxosMessage.Prepare prepare -> prepare(prepare, held);
             case PaxosMessage.Accept accept -> accept(accept, held);
         };
     }
 
-    private PaxosMessage.Answer prepare(PaxosMessage.Prepare ask, Proposal held) {
-        Ballot obstacle = obstacle(ask.key(), ask.ballot(), held.ballot());
-        if (obstacle != null) {
-            return new PaxosMessage.Refused(ask.question(), obstacle);
+    private PaxosMessage.Answer prepare(PaxosMessage.Prepare request, Proposal held) {
+        Ballot blockingPromise = blockingPromise(request.key(), request.ballot(), held.ballot());
+        if (blockingPromise != null) {
+            return new PaxosMessage.Refused(request.requestId(), blockingPromise);
         }
-        cover(ask.ballot());
-        if (ask.ballot().isAfter(held.ballot())) {
-            Promise previous = promises.putLast(ask.key(), new Promise(ask.ballot(), held.exists(), age));
+        raiseCeiling(request.ballot());
+        if (request.ballot().isAfter(held.ballot())) {
+            Promise previous = promises.putLast(request.key(), new Promise(request.ballot(), held.exists(), age));
             Invariant.check(
-                    previous == null || isInOrder(previous.ballot(), ask.ballot()),
+                    previous == null || isInOrder(previous.ballot(), request.ballot()),
                     "a promise must never decrease");
         }
         return new PaxosMessage.Promised(
-                ask.question(),
-                held.ballot().isAfter(ask.known()) ? held : Proposal.NONE,
-                ledger.pledges().forgotten());
+                request.requestId(),
+                held.ballot().isAfter(request.known()) ? held : Proposal.NONE,
+                ledger.state().purgeHistory());
     }
 
-    private PaxosMessage.Answer accept(PaxosMessage.Accept ask, Proposal held) {
+    private PaxosMessage.Answer accept(PaxosMessage.Accept request, Proposal held) {
         Ballot accepted = held.ballot();
-        Ballot ballot = ask.proposal().ballot();
-        Ballot obstacle = obstacle(ask.key(), ballot, accepted);
-        if (obstacle != null) {
-            return new PaxosMessage.Refused(ask.question(), obstacle);
+        Ballot ballot = request.proposal().ballot();
+        Ballot blockingPromise = blockingPromise(request.key(), ballot, accepted);
+        if (blockingPromise != null) {
+            return new PaxosMessage.Refused(request.requestId(), blockingPromise);
         }
         if (!ballot.equals(accepted)) {
             Invariant.check(isInOrder(accepted, ballot), "the accepted ballot must never decrease");
-            store(ask.key(), accepted, ask.proposal());
+            store(request.key(), accepted, request.proposal());
             // Report the writer only for the next version. Versions that this replica has missed may have had other
             // writers.
-            site.step.changed(ask.key(), ask.proposal().version() == held.version() + 1 ? ask.writer() : 0);
+            context.step.changed(request.key(), request.proposal().version() == held.version() + 1 ? request.writer() : 0);
         }
-        return new PaxosMessage.Accepted(ask.question());
+        return new PaxosMessage.Accepted(request.requestId());
     }
 
     /// Returns whether `next` may follow `previous`. A test that lets acceptors break promises allows any order.
     private boolean isInOrder(Ballot previous, Ballot next) {
-        return !previous.isAfter(next) || !site.safeguards.has(Safeguard.KEEP_PROMISE);
+        return !previous.isAfter(next) || !context.safeguards.has(Safeguard.KEEP_PROMISE);
     }
 
     /// Returns the promise that forbids a ballot, or null if the ballot is allowed.
-    private @Nullable Ballot obstacle(Key key, Ballot ballot, Ballot accepted) {
-        if (!site.safeguards.has(Safeguard.KEEP_PROMISE)) {
+    private @Nullable Ballot blockingPromise(Key key, Ballot ballot, Ballot accepted) {
+        if (!context.safeguards.has(Safeguard.KEEP_PROMISE)) {
             return null;
         }
         Promise own = promises.get(key);
         Invariant.check(
                 own == null || own.ballot().isAfter(accepted),
                 "a promise in memory must be later than the accepted ballot");
-        Ballot promised = floor.max(own == null ? accepted : own.ballot());
-        if (own == null && accepted.equals(Ballot.NONE) && !ballot.isAfter(absentFloor)) {
-            return promised.max(absentFloor);
+        Ballot promised = minPromise.max(own == null ? accepted : own.ballot());
+        if (own == null && accepted.equals(Ballot.NONE) && !ballot.isAfter(minPromiseIfAbsent)) {
+            return promised.max(minPromiseIfAbsent);
         }
         return promised.isAfter(ballot) ? promised : null;
     }
@@ -157,10 +157,10 @@ final class Acceptor {
         if (before.equals(Ballot.NONE)) {
             // The key gets a row, so the minimum for absent keys no longer covers it. That minimum may include a
             // promise for it.
-            floor = floor.max(absentFloor);
+            minPromise = minPromise.max(minPromiseIfAbsent);
         }
         store(key, before, proposal);
-        site.step.changed(key, 0);
+        context.step.changed(key, 0);
     }
 
     private void store(Key key, Ballot before, Proposal proposal) {
@@ -168,9 +168,9 @@ final class Acceptor {
         if (promise != null && promise.ballot().isAfter(proposal.ballot())) {
             promises.put(key, new Promise(promise.ballot(), true, age));
         }
-        cover(proposal.ballot());
+        raiseCeiling(proposal.ballot());
         Invariant.check(
-                !proposal.ballot().isAfter(ledger.pledges().ceiling()),
+                !proposal.ballot().isAfter(ledger.state().ceiling()),
                 "the ceiling must be logged before a ballot above it is accepted");
         registers.store(key, before, proposal);
     }
@@ -178,21 +178,21 @@ final class Acceptor {
     /// Removes an empty register, unless a later value has been accepted. A later promise for the key stays in force.
     void purge(PaxosMessage.Purge purge) {
         if (held(purge.key()).ballot().equals(purge.ballot())) {
-            if (site.safeguards.has(Safeguard.REMEMBER_PURGED)) {
-                pledge(ledger.pledges().atLeast(Ballot.NONE, 0, purge.forgotten()));
+            if (context.safeguards.has(Safeguard.REMEMBER_PURGED)) {
+                persist(ledger.state().atLeast(Ballot.NONE, 0, purge.purgeHistory()));
             }
-            if (site.safeguards.has(Safeguard.PURGE_RAISES_FLOOR)) {
-                absentFloor = absentFloor.max(purge.ballot());
+            if (context.safeguards.has(Safeguard.PURGE_RAISES_FLOOR)) {
+                minPromiseIfAbsent = minPromiseIfAbsent.max(purge.ballot());
             }
             purges++;
             store(purge.key(), purge.ballot(), Proposal.NONE);
-            site.step.count(PaxosMeter.Event.PURGE);
+            context.step.count(PaxosMeter.Event.PURGE);
         }
     }
 
     /// Returns the fencing token that all new tokens of the group must exceed.
-    long tokenFloor() {
-        return ledger.pledges().forgotten().token();
+    long lastPurgedToken() {
+        return ledger.state().purgeHistory().token();
     }
 
     /// Returns the number of registers that this process has purged.
@@ -207,9 +207,9 @@ final class Acceptor {
         while (!promises.isEmpty() && age - promises.firstEntry().getValue().age() > AGE_MAX) {
             Promise old = promises.pollFirstEntry().getValue();
             if (old.mayHaveRow()) {
-                floor = floor.max(old.ballot());
+                minPromise = minPromise.max(old.ballot());
             } else {
-                absentFloor = absentFloor.max(old.ballot());
+                minPromiseIfAbsent = minPromiseIfAbsent.max(old.ballot());
             }
         }
     }
@@ -217,44 +217,44 @@ final class Acceptor {
     /// Persists the terms of a page request, and reads the page.
     ///
     /// @throws RowOnDisk if the page must first be loaded from disk
-    PaxosMessage.Page page(PaxosMessage.AskPage ask) {
-        floor = floor.max(new Ballot(ask.terms().active(), 0, 0, 0));
-        cover(floor);
-        pledge(ledger.pledges()
-                .atLeast(Ballot.NONE, ask.terms().reserved(), ask.terms().forgotten()));
-        Ledger.Pledges now = ledger.pledges();
+    PaxosMessage.Page page(PaxosMessage.AskPage request) {
+        minPromise = minPromise.max(new Ballot(request.terms().active(), 0, 0, 0));
+        raiseCeiling(minPromise);
+        persist(ledger.state()
+                .atLeast(Ballot.NONE, request.terms().reserved(), request.terms().purgeHistory()));
+        Ledger.AcceptorState state = ledger.state();
         return new PaxosMessage.Page(
-                ask.question(),
+                request.requestId(),
                 isVoter(),
-                Math.max(now.reservedEra(), now.ceiling().era()),
-                now.forgotten(),
-                registers.page(ask.rows(), ask.withValues()));
+                Math.max(state.reservedEra(), state.ceiling().era()),
+                state.purgeHistory(),
+                registers.page(request.rows(), request.withValues()));
     }
 
     /// Marks the replica as blank before it is filled. It must not vote while only some of its rows are replaced, not
     /// even after a restart.
     void beginFill() {
-        if (ledger.pledges().memory() == Ledger.Memory.WHOLE) {
-            pledge(ledger.pledges().with(Ledger.Memory.BLANK, 0));
+        if (ledger.state().memory() == Ledger.Memory.WHOLE) {
+            persist(ledger.state().with(Ledger.Memory.BLANK, 0));
         }
     }
 
     /// Marks the replica as filled, so that it votes from now on.
-    void admit(Forgotten forgotten) {
-        pledge(ledger.pledges().with(Ledger.Memory.WHOLE, site.epoch()).atLeast(Ballot.NONE, 0, forgotten));
+    void endFill(PurgeHistory purgeHistory) {
+        persist(ledger.state().with(Ledger.Memory.WHOLE, context.epoch()).atLeast(Ballot.NONE, 0, purgeHistory));
     }
 
     /// Raises the ceiling on disk if `ballot` is above it.
-    private void cover(Ballot ballot) {
-        if (ballot.isAfter(ledger.pledges().ceiling())) {
+    private void raiseCeiling(Ballot ballot) {
+        if (ballot.isAfter(ledger.state().ceiling())) {
             Ballot ceiling = new Ballot(ballot.era(), ballot.round() + CEILING_ROUNDS, 0, 0);
-            pledge(ledger.pledges().atLeast(ceiling, 0, Forgotten.NONE));
+            persist(ledger.state().atLeast(ceiling, 0, PurgeHistory.NONE));
         }
     }
 
-    private void pledge(Ledger.Pledges next) {
-        if (!next.equals(ledger.pledges())) {
-            site.step.write(ledger.pledge(next));
+    private void persist(Ledger.AcceptorState next) {
+        if (!next.equals(ledger.state())) {
+            context.step.write(ledger.changeState(next));
         }
     }
 }

@@ -16,7 +16,7 @@ record Ballot(long era, long round, long proposer, long step) {
     static final Ballot NONE = new Ballot(0, 0, 0, 0);
 
     /// The hash multiplier, which is the golden ratio scaled to 64 bits.
-    private static final long ODD = 0x9E37_79B9_7F4A_7C15L;
+    private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
 
     boolean isAfter(Ballot other) {
         if (era != other.era) {
@@ -41,8 +41,8 @@ record Ballot(long era, long round, long proposer, long step) {
     }
 
     private static long mix(long bits) {
-        long product = (bits ^ (bits >>> Integer.SIZE)) * ODD;
-        return (product ^ (product >>> Integer.SIZE)) * ODD;
+        long product = (bits ^ (bits >>> Integer.SIZE)) * GOLDEN_RATIO;
+        return (product ^ (product >>> Integer.SIZE)) * GOLDEN_RATIO;
     }
 
     BytesWriter writeTo(BytesWriter out) {

@@ -16,12 +16,12 @@ import java.util.TreeSet;
 /// the deleted key would come back.
 final class Cleanup {
 
-    private static final int AT_ONCE = 32;
+    private static final int REGISTERS_AT_ONCE = 32;
 
     /// An empty register that is to be purged, with the replicas that have not yet confirmed that they hold it.
     private record Candidate(PaxosMessage.Purge purge, Set<NodeId> missing) {}
 
-    private final Site site;
+    private final ReplicaContext context;
     private final Registers registers;
     private final Acceptor acceptor;
     private final Proposer proposer;
@@ -30,8 +30,8 @@ final class Cleanup {
     private int deciding;
     private boolean hasMore;
 
-    Cleanup(Site site, Registers registers, Acceptor acceptor, Proposer proposer) {
-        this.site = site;
+    Cleanup(ReplicaContext context, Registers registers, Acceptor acceptor, Proposer proposer) {
+        this.context = context;
         this.registers = registers;
         this.acceptor = acceptor;
         this.proposer = proposer;
@@ -44,7 +44,7 @@ final class Cleanup {
 
     /// Postpones the purges that were not confirmed in time, and schedules the next search. Must be called about once
     /// a second.
-    void look() {
+    void runPeriodic() {
         candidates
                 .values()
                 .forEach(unconfirmed ->
@@ -62,17 +62,17 @@ final class Cleanup {
             return;
         }
         boolean isFirst = acceptor.isVoter()
-                && site.reachesMajority()
-                && site.replicas().voters().stream()
-                        .filter(site::isReachable)
+                && context.reachesMajority()
+                && context.replicas().voters().stream()
+                        .filter(context::isReachable)
                         .limit(1)
-                        .anyMatch(site.self::equals);
+                        .anyMatch(context.self::equals);
         // The other replicas search too, because the search removes the outdated entries of the expiry index that it
         // passes.
-        List<Key> due = registers.due(isFirst ? AT_ONCE : 1);
-        hasMore = isFirst && due.size() >= AT_ONCE;
+        List<Key> due = registers.due(isFirst ? REGISTERS_AT_ONCE : 1);
+        hasMore = isFirst && due.size() >= REGISTERS_AT_ONCE;
         for (Key key : isFirst ? due : List.<Key>of()) {
-            if (site.step.hasRoom()) {
+            if (context.step.hasRoom()) {
                 clean(key);
             } else {
                 hasMore = true;
@@ -83,17 +83,17 @@ final class Cleanup {
     private void clean(Key key) {
         Proposal held = acceptor.held(key);
         Register register = new Register(key, held);
-        List<NodeId> needed = site.safeguards.has(Safeguard.PURGE_NEEDS_ALL)
-                ? site.all()
-                : site.all().stream().filter(site::isReachable).toList();
+        List<NodeId> needed = context.safeguards.has(Safeguard.PURGE_NEEDS_ALL)
+                ? context.all()
+                : context.all().stream().filter(context::isReachable).toList();
         if (!register.isEmpty()) {
             deciding++;
             proposer.read(key, _ -> deciding--);
-        } else if (needed.stream().allMatch(site::isReachable)) {
-            var read = new PaxosMessage.Read(site.nextQuestion(), site.epoch(), key);
-            var purge = new PaxosMessage.Purge(site.epoch(), key, held.ballot(), register.remains());
-            candidates.put(read.question(), new Candidate(purge, new TreeSet<>(needed)));
-            needed.forEach(node -> site.step.send(node, read));
+        } else if (needed.stream().allMatch(context::isReachable)) {
+            var read = new PaxosMessage.Read(context.nextRequestId(), context.epoch(), key);
+            var purge = new PaxosMessage.Purge(context.epoch(), key, held.ballot(), register.purgeHistory());
+            candidates.put(read.requestId(), new Candidate(purge, new TreeSet<>(needed)));
+            needed.forEach(node -> context.step.send(node, read));
         } else {
             postpone(key, held.ballot());
         }
@@ -104,25 +104,25 @@ final class Cleanup {
     private void postpone(Key key, Ballot ballot) {
         Proposal held = acceptor.held(key);
         if (held.exists() && held.ballot().equals(ballot)) {
-            long now = site.step.now().wallMillis();
-            registers.postpone(key, now + Math.max(site.settings.purgeMillis(), now - held.dueMillis()));
+            long now = context.step.now().wallMillis();
+            registers.postpone(key, now + Math.max(context.settings.purgeMillis(), now - held.dueMillis()));
         }
     }
 
     void answered(NodeId from, PaxosMessage.Holds answer) {
-        Candidate one = candidates.isEmpty() ? null : candidates.get(answer.question());
-        if (one == null) {
+        Candidate candidate = candidates.isEmpty() ? null : candidates.get(answer.requestId());
+        if (candidate == null) {
             return;
         }
-        PaxosMessage.Purge purge = one.purge();
+        PaxosMessage.Purge purge = candidate.purge();
         if (!answer.accepted().equals(purge.ballot())) {
-            candidates.remove(answer.question());
+            candidates.remove(answer.requestId());
             deciding++;
             proposer.rewrite(purge.key(), answer.accepted(), _ -> deciding--);
-        } else if (one.missing().remove(from) && one.missing().isEmpty()) {
-            candidates.remove(answer.question());
+        } else if (candidate.missing().remove(from) && candidate.missing().isEmpty()) {
+            candidates.remove(answer.requestId());
             acceptor.purge(purge);
-            site.all().stream().filter(node -> !node.equals(site.self)).forEach(node -> site.step.send(node, purge));
+            context.all().stream().filter(node -> !node.equals(context.self)).forEach(node -> context.step.send(node, purge));
         }
     }
 }

@@ -33,7 +33,7 @@ final class Command {
     }
 
     NodeId node() {
-        return submit.name().caller().node();
+        return submit.attemptId().caller().node();
     }
 
     void ran(long nanos) {
@@ -50,7 +50,7 @@ final class Command {
 
     GroupMessage.Decided decided(Reply reply, long nowNanos) {
         return new GroupMessage.Decided(
-                submit.name(),
+                submit.attemptId(),
                 reply,
                 microsOf(nowNanos - arrivedNanos),
                 microsOf(ranNanos),

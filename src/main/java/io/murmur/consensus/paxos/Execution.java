@@ -15,7 +15,7 @@ import io.murmur.engine.keyspace.Lookups;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.StoredKeys;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -60,23 +60,23 @@ final class Execution {
     private final Registers registers;
     private final PaxosStep step;
 
-    Execution(PaxosSupplies supplies, Registers registers, PaxosStep step) {
-        this.engine = supplies.engine();
-        this.settings = supplies.settings();
-        this.random = supplies.random();
-        this.node = supplies.node();
+    Execution(PaxosDependencies dependencies, Registers registers, PaxosStep step) {
+        this.engine = dependencies.engine();
+        this.settings = dependencies.settings();
+        this.random = dependencies.random();
+        this.node = dependencies.node();
         this.registers = registers;
         this.step = step;
     }
 
     /// Returns whether clients may currently use a key. They may not while the key's namespace is being changed.
     boolean isOpen(Key key) {
-        return HiddenKeys.isHidden(key) || settings.surroundings().holds(key);
+        return HiddenKeys.isHidden(key) || settings.environment().holds(key);
     }
 
     /// Returns whether a key belongs to this group, rather than to a namespace that was added later.
-    boolean isHere(Key key) {
-        return isOpen(key) || settings.surroundings().isReserved(key);
+    boolean belongsToGroup(Key key) {
+        return isOpen(key) || settings.environment().isReserved(key);
     }
 
     /// Runs an operation, and applies its changes to the register unless the operation is aborted.
@@ -88,10 +88,10 @@ final class Execution {
             Reply reply = submit.operation() instanceof GroupOperation.Command(var command)
                     ? engine.runKnown(command, keys, submit.client())
                     : engine.runAll(submit.operation().commands(), keys, submit.client());
-            keys.requireRoom(Replies.weightOf(reply));
+            keys.checkChangeLimit(Replies.weightOf(reply));
             Map<Key, @Nullable Item> changes = changesOf(keys, register.key());
-            boolean isTight = !register.hasRoomFor(changes);
-            if (isTight && !fitsWithoutGarbage(submit.operation(), changes, register)) {
+            boolean isOverLimit = !register.fits(changes);
+            if (isOverLimit && !fitsWithoutGarbage(submit.operation(), changes, register)) {
                 throw new Aborted(
                         "TOOLARGE",
                         "with protocol = paxos a key holds at most " + Register.BYTES_MAX
@@ -100,8 +100,8 @@ final class Execution {
             if (isScriptFlush(submit.operation()) && reply.equals(Replies.OK)) {
                 node.forgetScripts();
             }
-            keep(changes, keys, register, effects);
-            if (isTight) {
+            applyChanges(changes, keys, register, effects);
+            if (isOverLimit) {
                 expire(register, effects);
             }
             Blocked blocked = submit.waiter() == null ? null : keys.takeBlocked();
@@ -155,14 +155,14 @@ final class Execution {
     /// time.
     void expire(Register register, Effects effects) {
         long millis = step.now().wallMillis();
-        for (List<Key> ended = register.endedBy(millis); !ended.isEmpty(); ended = register.endedBy(millis)) {
-            Workspace keys = new Workspace(register::find, millis, settings.surroundings(), random, Long.MAX_VALUE);
-            ended.forEach(keys::has);
-            keep(keys.changes(), keys, register, effects);
+        for (List<Key> expired = register.expiredBy(millis); !expired.isEmpty(); expired = register.expiredBy(millis)) {
+            Workspace keys = new Workspace(register::find, millis, settings.environment(), random, Long.MAX_VALUE);
+            expired.forEach(keys::has);
+            applyChanges(keys.changes(), keys, register, effects);
         }
     }
 
-    private static void keep(Map<Key, @Nullable Item> changes, Workspace keys, Register register, Effects effects) {
+    private static void applyChanges(Map<Key, @Nullable Item> changes, Workspace keys, Register register, Effects effects) {
         changes.forEach(register::put);
         effects.notices().addAll(keys.notices());
         effects.lookups().add(keys.lookups());
@@ -197,7 +197,7 @@ final class Execution {
     }
 
     /// Returns a workspace for a dry run on the value that this replica has accepted. Changes to it are discarded.
-    Workspace openTrial(Key key) {
+    Workspace openDryRun(Key key) {
         return open(new Register(key, registers.find(key)), 0);
     }
 
@@ -217,7 +217,7 @@ final class Execution {
 
             // A script gets the same error for every other key, whether or not that key is in this group.
             @Override
-            public boolean holds(Key key, Surroundings surroundings) {
+            public boolean holds(Key key, CommandEnvironment surroundings) {
                 if (!key.equals(register.key())) {
                     throw new CommandError("CROSSSLOT", ONE_KEY);
                 }
@@ -239,6 +239,6 @@ final class Execution {
             }
         };
         return new Workspace(
-                stored, step.now().wallMillis(), settings.surroundings(), random, settings.changeBytesMax());
+                stored, step.now().wallMillis(), settings.environment(), random, settings.changeBytesMax());
     }
 }

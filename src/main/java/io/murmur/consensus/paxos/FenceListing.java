@@ -28,55 +28,55 @@ public final class FenceListing implements GroupTask.Work {
 
     private static final int PAGE_ROWS = 500;
 
-    private final Site site;
+    private final ReplicaContext context;
     private final Proposer proposer;
     private final Execution execution;
     private final GroupTask task;
     private final Map<Key, Long> fences = new TreeMap<>();
     private @Nullable Key last;
     private long lastToken;
-    private int reading;
+    private int pendingReads;
 
-    FenceListing(Site site, Proposer proposer, Execution execution, GroupTask task, Request request) {
-        this.site = site;
+    FenceListing(ReplicaContext context, Proposer proposer, Execution execution, GroupTask task, Request request) {
+        this.context = context;
         this.proposer = proposer;
         this.execution = execution;
         this.task = task;
         Key after = request.size() > 1 ? Key.ofOwned(request.at(1)) : Key.beforeHash(0);
         var rows = new WantedRows(after, PAGE_ROWS, Key.ALL_DATABASES);
-        task.survey = new Survey(site, PaxosMessage.Terms.NONE, rows, List.of(site.self));
+        task.survey = new Survey(context, PaxosMessage.Terms.NONE, rows, List.of(context.self));
     }
 
     @Override
     public void proceed() {
         Survey survey = task.survey;
-        if (survey != null && survey.hasMajority() && survey.has(site.self)) {
+        if (survey != null && survey.hasMajority() && survey.has(context.self)) {
             task.survey = null;
             last = survey.upTo();
             survey.pages()
                     .forEach(page ->
-                            lastToken = Math.max(lastToken, page.forgotten().token()));
-            survey.registers().forEach((key, copies) -> look(key, copies.agreedBy(site.replicas())));
+                            lastToken = Math.max(lastToken, page.purgeHistory().token()));
+            survey.registers().forEach((key, copies) -> addOrRead(key, copies.agreedBy(context.replicas())));
         }
-        if (task.survey == null && reading == 0) {
-            task.answer(Reply.listing(
+        if (task.survey == null && pendingReads == 0) {
+            task.answer(Reply.array(
                     last == null ? Replies.NULL : Reply.bulk(last.bytes()),
                     Reply.number(lastToken),
-                    new Reply.Listing(fences.entrySet().stream()
+                    new Reply.Array(fences.entrySet().stream()
                             .map(fence ->
-                                    Reply.listing(Reply.bulk(fence.getKey().bytes()), Reply.number(fence.getValue())))
+                                    Reply.array(Reply.bulk(fence.getKey().bytes()), Reply.number(fence.getValue())))
                             .toList())));
         }
     }
 
-    private void look(Key key, @Nullable Proposal agreed) {
+    private void addOrRead(Key key, @Nullable Proposal agreed) {
         if (agreed != null && agreed.isComplete()) {
             add(key, agreed);
             return;
         }
-        reading++;
+        pendingReads++;
         proposer.read(key, chosen -> {
-            reading--;
+            pendingReads--;
             if (chosen == null) {
                 task.decline();
             } else {
@@ -89,7 +89,7 @@ public final class FenceListing implements GroupTask.Work {
         Register register = new Register(key, chosen);
         lastToken = Math.max(lastToken, Pages.numberIn(register.find(HiddenKeys.LAST_TOKEN)));
         long fence = Pages.numberIn(register.find(HiddenKeys.fence(key)));
-        if (fence > 0 && execution.isHere(key)) {
+        if (fence > 0 && execution.belongsToGroup(key)) {
             fences.put(key, fence);
         }
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// safe to retry, and it is declined when the epoch changes. Not thread-safe.
 final class GroupTask {
 
-    private static final int GIVE_UP_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     /// The logic of one kind of request.
     interface Work {
@@ -23,16 +23,16 @@ final class GroupTask {
     @Nullable
     Survey survey;
 
-    private final Site site;
+    private final ReplicaContext context;
     private final Command command;
-    private final long giveUpNanos;
+    private final long deadlineNanos;
     private final Work work;
     private boolean isDone;
 
-    GroupTask(Site site, Command command, Function<GroupTask, Work> work) {
-        this.site = site;
+    GroupTask(ReplicaContext context, Command command, Function<GroupTask, Work> work) {
+        this.context = context;
         this.command = command;
-        this.giveUpNanos = site.step.now().nanosAfterMillis(GIVE_UP_MILLIS);
+        this.deadlineNanos = context.step.now().nanosAfterMillis(TIMEOUT_MILLIS);
         this.work = work.apply(this);
     }
 
@@ -41,8 +41,8 @@ final class GroupTask {
     }
 
     /// Returns whether this task is still working on the given request. The attempt number is ignored.
-    boolean isFor(GroupMessage.Name name) {
-        GroupMessage.Name own = command.submit.name();
+    boolean isFor(GroupMessage.AttemptId name) {
+        GroupMessage.AttemptId own = command.submit.attemptId();
         return !isDone && own.caller().equals(name.caller()) && own.number() == name.number();
     }
 
@@ -53,7 +53,7 @@ final class GroupTask {
     }
 
     void tick() {
-        isDone |= site.step.now().hasReached(giveUpNanos);
+        isDone |= context.step.now().hasReached(deadlineNanos);
         if (survey != null) {
             survey.tick();
         }
@@ -67,14 +67,14 @@ final class GroupTask {
 
     void answer(Reply reply) {
         isDone = true;
-        site.step.send(command.node(), command.decided(reply, site.step.runningNanos()));
+        context.step.send(command.node(), command.decided(reply, context.step.runningNanos()));
     }
 
     /// Ends the task, and tells the caller to send its request again.
     void decline() {
         if (!isDone) {
             isDone = true;
-            site.step.send(command.node(), new GroupMessage.Declined(command.submit.name(), false, site.self));
+            context.step.send(command.node(), new GroupMessage.Declined(command.submit.attemptId(), false, context.self));
         }
     }
 }

@@ -21,7 +21,7 @@ public final class Ledger {
 
     private static final int RANGE_SHIFT = 60;
     private static final int STORED = 0;
-    private static final int PLEDGED = 1;
+    private static final int STATE_CHANGED = 1;
 
     /// Whether an acceptor remembers everything that it has promised and accepted. The order of the constants is part
     /// of the stored format.
@@ -38,23 +38,23 @@ public final class Ledger {
     /// @param filledEpoch the epoch in which the replica was last filled, or 0 if it never was
     /// @param ceiling an upper bound for all ballots that the acceptor has promised or accepted
     /// @param reservedEra the highest reserved era. An era is reserved at a majority before any ballot uses it
-    record Pledges(Memory memory, long filledEpoch, Ballot ceiling, long reservedEra, Forgotten forgotten) {
+    record AcceptorState(Memory memory, long filledEpoch, Ballot ceiling, long reservedEra, PurgeHistory purgeHistory) {
 
-        Pledges with(Memory other, long epoch) {
-            return new Pledges(other, epoch, ceiling, reservedEra, forgotten);
+        AcceptorState with(Memory other, long epoch) {
+            return new AcceptorState(other, epoch, ceiling, reservedEra, purgeHistory);
         }
 
         /// Returns this state with the ceiling, the reserved era and the purge history raised to at least the given
         /// values.
-        Pledges atLeast(Ballot ballot, long era, Forgotten more) {
-            return new Pledges(
-                    memory, filledEpoch, ceiling.max(ballot), Math.max(reservedEra, era), forgotten.with(more));
+        AcceptorState atLeast(Ballot ballot, long era, PurgeHistory more) {
+            return new AcceptorState(
+                    memory, filledEpoch, ceiling.max(ballot), Math.max(reservedEra, era), purgeHistory.with(more));
         }
     }
 
     private final long[] digests = new long[RANGES];
     private final Map<Key, Proposal> replayed = new LinkedHashMap<>();
-    private Pledges pledges;
+    private AcceptorState state;
     private long entries;
     private long newestMillis;
     private boolean hasGap;
@@ -63,14 +63,14 @@ public final class Ledger {
     ///
     /// @param isVoter whether the replica may vote at once, because the group is as new as the replica
     public Ledger(boolean isVoter) {
-        this.pledges = new Pledges(isVoter ? Memory.WHOLE : Memory.BLANK, 0, Ballot.NONE, 0, Forgotten.NONE);
+        this.state = new AcceptorState(isVoter ? Memory.WHOLE : Memory.BLANK, 0, Ballot.NONE, 0, PurgeHistory.NONE);
     }
 
     /// Reads a ledger from a checkpoint.
     public Ledger(BytesReader in) {
         this.entries = in.varint();
         this.newestMillis = in.varint();
-        this.pledges = readPledges(in);
+        this.state = readState(in);
         Arrays.setAll(digests, _ -> in.i64());
     }
 
@@ -78,16 +78,16 @@ public final class Ledger {
     public Consumer<BytesWriter> checkpoint() {
         long count = entries;
         long millis = newestMillis;
-        Pledges now = pledges;
+        AcceptorState current = state;
         List<Long> sums = digests();
         return out -> {
-            write(now, out.varint(count).varint(millis));
+            write(current, out.varint(count).varint(millis));
             sums.forEach(out::i64);
         };
     }
 
-    Pledges pledges() {
-        return pledges;
+    AcceptorState state() {
+        return state;
     }
 
     /// Returns the number of entries that have been written since the replica was created.
@@ -107,7 +107,7 @@ public final class Ledger {
 
     /// Returns whether the disk was restored from a backup or rolled back, and the replica has not been filled since.
     public boolean isRestored() {
-        return pledges.memory() == Memory.RESTORED;
+        return state.memory() == Memory.RESTORED;
     }
 
     /// Returns the digest of each range. It is the XOR of the hashes of key and ballot of all registers in the range.
@@ -142,20 +142,20 @@ public final class Ledger {
     }
 
     /// Replaces the acceptor state, and returns a writer for the log entry.
-    Consumer<BytesWriter> pledge(Pledges next) {
-        Invariant.check(!pledges.ceiling().isAfter(next.ceiling()), "the ceiling must never decrease");
-        Invariant.check(next.reservedEra() >= pledges.reservedEra(), "the reserved era must never decrease");
+    Consumer<BytesWriter> changeState(AcceptorState next) {
+        Invariant.check(!state.ceiling().isAfter(next.ceiling()), "the ceiling must never decrease");
+        Invariant.check(next.reservedEra() >= state.reservedEra(), "the reserved era must never decrease");
         Invariant.check(
-                next.forgotten().token() >= pledges.forgotten().token(),
+                next.purgeHistory().token() >= state.purgeHistory().token(),
                 "the last fencing token must never decrease");
         long number = ++entries;
-        pledges = next;
-        return out -> write(next, out.varint(number).u8(PLEDGED));
+        state = next;
+        return out -> write(next, out.varint(number).u8(STATE_CHANGED));
     }
 
     /// Records that the disk may have lost promises or values, and returns a writer for the log entry.
     public Consumer<BytesWriter> suspend() {
-        return pledge(pledges.with(Memory.RESTORED, 0));
+        return changeState(state.with(Memory.RESTORED, 0));
     }
 
     /// Applies an entry of the log, unless the checkpoint already includes it.
@@ -164,31 +164,31 @@ public final class Ledger {
         if (number > entries) {
             hasGap |= number > entries + 1;
             entries = number;
-            if (in.count(PLEDGED) == STORED) {
+            if (in.count(STATE_CHANGED) == STORED) {
                 newestMillis = Math.max(newestMillis, in.varint());
                 Key key = Key.ofOwned(in.bytes());
                 digests[rangeOf(key)] ^= in.i64();
                 replayed.put(key, Proposal.readFrom(in));
             } else {
-                pledges = readPledges(in);
+                state = readState(in);
             }
         }
     }
 
-    /// Passes the registers that the replay has changed to `taker`, and drops them from this ledger.
-    void takeReplayed(BiConsumer<Key, Proposal> taker) {
-        replayed.forEach(taker);
+    /// Passes the registers that the replay has changed to `receiver`, and drops them from this ledger.
+    void takeReplayed(BiConsumer<Key, Proposal> receiver) {
+        replayed.forEach(receiver);
         replayed.clear();
     }
 
-    private static void write(Pledges all, BytesWriter out) {
+    private static void write(AcceptorState all, BytesWriter out) {
         out.u8(List.of(Memory.values()).indexOf(all.memory())).varint(all.filledEpoch());
-        all.forgotten().writeTo(all.ceiling().writeTo(out).varint(all.reservedEra()));
+        all.purgeHistory().writeTo(all.ceiling().writeTo(out).varint(all.reservedEra()));
     }
 
-    private static Pledges readPledges(BytesReader in) {
+    private static AcceptorState readState(BytesReader in) {
         Memory[] all = Memory.values();
-        return new Pledges(
-                all[in.count(all.length - 1)], in.varint(), Ballot.readFrom(in), in.varint(), Forgotten.readFrom(in));
+        return new AcceptorState(
+                all[in.count(all.length - 1)], in.varint(), Ballot.readFrom(in), in.varint(), PurgeHistory.readFrom(in));
     }
 }

@@ -20,7 +20,7 @@ final class Listing implements GroupTask.Work {
 
     private static final int PAGE_ROWS_MIN = 250;
 
-    private final Site site;
+    private final ReplicaContext context;
     private final Proposer proposer;
     private final Execution execution;
     private final GroupTask task;
@@ -35,16 +35,16 @@ final class Listing implements GroupTask.Work {
     /// The registers of the current page. The value says whether the client's key exists in that register.
     private final NavigableMap<Key, Boolean> page = new TreeMap<>();
 
-    private Key at;
-    private int looked;
-    private int reading;
+    private Key position;
+    private int scanned;
+    private int pendingReads;
 
-    Listing(Site site, Proposer proposer, Execution execution, GroupTask task, GroupOperation.Walk walk) {
-        this.site = site;
+    Listing(ReplicaContext context, Proposer proposer, Execution execution, GroupTask task, GroupOperation.Walk walk) {
+        this.context = context;
         this.proposer = proposer;
         this.execution = execution;
         this.task = task;
-        this.at = Key.beforeHash(walk.fromHash());
+        this.position = Key.beforeHash(walk.fromHash());
         switch (walk) {
             case GroupOperation.ListKeys(_, var limit, var database) -> {
                 this.isList = true;
@@ -64,43 +64,43 @@ final class Listing implements GroupTask.Work {
     @Override
     public void proceed() {
         Survey current = task.survey;
-        boolean needsMajority = site.safeguards.has(Safeguard.LIST_FROM_ENOUGH);
-        if (current != null && (needsMajority ? current.hasMajority() : current.has(site.self))) {
+        boolean needsMajority = context.safeguards.has(Safeguard.LIST_FROM_ENOUGH);
+        if (current != null && (needsMajority ? current.hasMajority() : current.has(context.self))) {
             task.survey = null;
             current.registers()
                     .forEach((key, copies) ->
-                            look(key, needsMajority ? copies.agreedBy(site.replicas()) : copies.at(site.self)));
+                            addOrRead(key, needsMajority ? copies.agreedBy(context.replicas()) : copies.at(context.self)));
             if (page.isEmpty()) {
                 answer(0, true);
             }
         }
-        if (task.isDone() || task.survey != null || reading > 0) {
+        if (task.isDone() || task.survey != null || pendingReads > 0) {
             return;
         }
-        while (!page.isEmpty() && hasRoom()) {
+        while (!page.isEmpty() && isBelowLimits()) {
             add(page.pollFirstEntry());
         }
-        if (hasRoom()) {
-            int rows = (int) Math.min(rowsMax - looked, Math.max(keysMax, PAGE_ROWS_MIN));
-            task.survey = new Survey(site, PaxosMessage.Terms.NONE, new WantedRows(at, rows, databases), List.of());
+        if (isBelowLimits()) {
+            int rows = (int) Math.min(rowsMax - scanned, Math.max(keysMax, PAGE_ROWS_MIN));
+            task.survey = new Survey(context, PaxosMessage.Terms.NONE, new WantedRows(position, rows, databases), List.of());
         } else {
-            answer(at.hash() + 1, false);
+            answer(position.hash() + 1, false);
         }
     }
 
-    private boolean hasRoom() {
-        return looked < rowsMax && keys.size() < keysMax;
+    private boolean isBelowLimits() {
+        return scanned < rowsMax && keys.size() < keysMax;
     }
 
-    private void look(Key key, @Nullable Proposal agreed) {
+    private void addOrRead(Key key, @Nullable Proposal agreed) {
         boolean hasExpired = agreed != null
                 && agreed.expiresAt() != 0
-                && agreed.expiresAt() <= site.step.now().wallMillis();
+                && agreed.expiresAt() <= context.step.now().wallMillis();
         page.put(key, agreed != null && agreed.expiresAt() != 0);
         if (agreed == null || hasExpired) {
-            reading++;
+            pendingReads++;
             proposer.read(key, chosen -> {
-                reading--;
+                pendingReads--;
                 if (chosen == null) {
                     task.decline();
                 } else {
@@ -111,12 +111,12 @@ final class Listing implements GroupTask.Work {
     }
 
     private void add(Map.Entry<Key, Boolean> register) {
-        at = register.getKey();
-        looked++;
-        if (register.getValue() && execution.isHere(at)) {
-            counts[at.database()]++;
+        position = register.getKey();
+        scanned++;
+        if (register.getValue() && execution.belongsToGroup(position)) {
+            counts[position.database()]++;
             if (isList) {
-                keys.add(Reply.bulk(at.bytes()));
+                keys.add(Reply.bulk(position.bytes()));
             }
         }
     }

@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
 public final class PaxosCaller implements Requester {
 
     /// The request id and connection id of a barrier. No client uses this value.
-    private static final long FENCE_ID = Long.MIN_VALUE;
+    private static final long BARRIER_ID = Long.MIN_VALUE;
 
-    private static final int FENCE_MILLIS = 3_000;
+    private static final int BARRIER_TIMEOUT_MILLIS = 3_000;
     private static final int DOUBLINGS_MAX = 3;
     private static final int ANNOUNCED_MAX = 128;
     private static final long NANOS_PER_MICRO = 1_000;
@@ -58,15 +58,15 @@ public final class PaxosCaller implements Requester {
     private record Sequence(long connection, Key key) {}
 
     /// A command that is waiting for its reply.
-    private static final class Open {
+    private static final class PendingCommand {
         private final GroupRequest call;
         private final GroupMessage.@Nullable Waiter waiter;
         private final long number;
-        private final long untilNanos;
+        private final long deadlineNanos;
         private final Target target;
 
         /// The next command of the same connection for the same key. It is sent when this command has ended.
-        private @Nullable Open next;
+        private @Nullable PendingCommand next;
 
         /// Whether this command is waiting for an earlier command of its connection to end.
         private boolean isHeld;
@@ -81,12 +81,12 @@ public final class PaxosCaller implements Requester {
         private long sentNanos;
         private boolean wasSilent;
 
-        private Open(
-                GroupRequest call, GroupMessage.@Nullable Waiter waiter, long number, long untilNanos, Target target) {
+        private PendingCommand(
+                GroupRequest call, GroupMessage.@Nullable Waiter waiter, long number, long deadlineNanos, Target target) {
             this.call = call;
             this.waiter = waiter;
             this.number = number;
-            this.untilNanos = untilNanos;
+            this.deadlineNanos = deadlineNanos;
             this.target = target;
         }
 
@@ -102,12 +102,12 @@ public final class PaxosCaller implements Requester {
     private final BlockedCalls blocked;
 
     /// The pending commands, in the order of their numbers.
-    private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
+    private final LinkedHashMap<Long, PendingCommand> pending = new LinkedHashMap<>();
 
-    private final LookupTable<Sequence, Open> lastOfSequence = new LookupTable<>();
+    private final LookupTable<Sequence, PendingCommand> lastOfSequence = new LookupTable<>();
 
     /// The keys that need a barrier, each with the number of the command that writes the barrier.
-    private final Map<Key, Long> fences = new TreeMap<>();
+    private final Map<Key, Long> barriers = new TreeMap<>();
 
     /// The voters that cannot serve this group, each with the time until which it is skipped.
     private final Map<NodeId, Long> avoided = new TreeMap<>();
@@ -143,12 +143,12 @@ public final class PaxosCaller implements Requester {
     @Override
     public void drop() {
         isDropped = true;
-        fences.clear();
+        barriers.clear();
     }
 
     @Override
     public boolean needsTicks() {
-        return !open.isEmpty() || !blocked.isEmpty();
+        return !pending.isEmpty() || !blocked.isEmpty();
     }
 
     @Override
@@ -162,22 +162,22 @@ public final class PaxosCaller implements Requester {
 
     private void begin(GroupRequest call, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
         Target target = Target.of(call.operation(), call.client().database(), table);
-        Open one = new Open(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis), target);
-        open.put(one.number, one);
-        Open earlier = lastOfSequence.put(one.sequence(), one);
+        PendingCommand command = new PendingCommand(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis), target);
+        pending.put(command.number, command);
+        PendingCommand earlier = lastOfSequence.put(command.sequence(), command);
         if (earlier == null) {
-            send(one, step);
+            send(command, step);
         } else {
             // Hold the command back. The earlier one may be a read that is retried, and would then see a newer value
             // than this one.
-            earlier.next = one;
-            one.isHeld = true;
+            earlier.next = command;
+            command.isHeld = true;
         }
     }
 
     /// Releases and returns the command that was waiting for `ended`, or returns null if there is none.
-    private @Nullable Open release(Open ended, CallerStep step) {
-        Open next = ended.next;
+    private @Nullable PendingCommand release(PendingCommand ended, CallerStep step) {
+        PendingCommand next = ended.next;
         if (next == null) {
             lastOfSequence.remove(ended.sequence());
         } else {
@@ -187,39 +187,39 @@ public final class PaxosCaller implements Requester {
         return next;
     }
 
-    private void send(Open one, CallerStep step) {
+    private void send(PendingCommand command, CallerStep step) {
         Invariant.check(
-                !one.isHeld,
+                !command.isHeld,
                 "a command must wait for earlier commands of its connection on the same key");
-        NodeId best = best(step);
-        NodeId proposer = best != null ? best : voters.get(one.attempt % voters.size());
-        one.proposer = proposer;
-        one.sentNanos = step.now().nanos();
-        one.wasSilent = false;
-        var name = new GroupMessage.Name(self, one.number, ++one.attempt);
-        GroupRequest call = one.call;
+        NodeId preferredProposer = preferredProposer(step);
+        NodeId proposer = preferredProposer != null ? preferredProposer : voters.get(command.attempt % voters.size());
+        command.proposer = proposer;
+        command.sentNanos = step.now().nanos();
+        command.wasSilent = false;
+        var name = new GroupMessage.AttemptId(self, command.number, ++command.attempt);
+        GroupRequest call = command.call;
         step.send(
                 proposer,
                 new GroupMessage.Submit(
-                        name, oldest().number, 0, mustBeStored(one), call.client(), one.waiter, call.operation()));
+                        name, oldest().number, 0, mustBeStored(command), call.client(), command.waiter, call.operation()));
     }
 
     /// Returns whether the proposer must record this command in the register even if it changes nothing. Otherwise an
     /// unanswered attempt of this command, or of a command that has timed out, could run after it.
-    private boolean mustBeStored(Open one) {
-        Target target = one.target;
-        return fences.containsKey(target.key())
-                || (one.unanswered > 0
+    private boolean mustBeStored(PendingCommand command) {
+        Target target = command.target;
+        return barriers.containsKey(target.key())
+                || (command.unanswered > 0
                         && target.use() != Target.Use.READ
                         && settings.safeguards().has(Safeguard.LOG_BEHIND_RESENT));
     }
 
-    private Open oldest() {
-        return open.values().iterator().next();
+    private PendingCommand oldest() {
+        return pending.values().iterator().next();
     }
 
     /// Returns the first voter that is expected to reply, or null if there is none.
-    private @Nullable NodeId best(CallerStep step) {
+    private @Nullable NodeId preferredProposer(CallerStep step) {
         for (NodeId voter : voters) {
             Long until = avoided.get(voter);
             if (isAlive(voter, step) && (until == null || step.now().hasReached(until))) {
@@ -236,7 +236,7 @@ public final class PaxosCaller implements Requester {
         }
         boolean isSuspect = suspects.has(node);
         if (isSuspect && suspects.isProbeDue(node, step.now())) {
-            step.send(node, new GroupMessage.Seek());
+            step.send(node, new GroupMessage.AskLeader());
         }
         return !isSuspect;
     }
@@ -245,68 +245,68 @@ public final class PaxosCaller implements Requester {
     public void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step) {
         switch (message) {
             case GroupMessage.Decided decided -> {
-                Open one = find(decided.name());
+                PendingCommand command = find(decided.attemptId());
                 // A read has no effect, so the reply to any of its attempts is valid.
-                if (one != null && (one.target.use() == Target.Use.READ || isLastAttempt(one, decided.name()))) {
-                    answer(one, from, decided, step);
+                if (command != null && (command.target.use() == Target.Use.READ || isLastAttempt(command, decided.attemptId()))) {
+                    answer(command, from, decided, step);
                 }
             }
             case GroupMessage.Declined(var name, var mayHaveRun, var proposer) ->
-                withOpen(name, one -> {
-                    one.unanswered += mayHaveRun ? 1 : 0;
-                    one.proposer = null;
-                    one.sentNanos = step.now().nanos();
+                withPending(name, command -> {
+                    command.unanswered += mayHaveRun ? 1 : 0;
+                    command.proposer = null;
+                    command.sentNanos = step.now().nanos();
                     if (proposer == null) {
                         avoid(from, step);
                     }
                 });
-            case GroupMessage.Outdated(var name, _, var start) -> withOpen(name, _ -> startAbove(start, step));
+            case GroupMessage.Outdated(var name, _, var start) -> withPending(name, _ -> startAbove(start, step));
             case GroupMessage.Woken(var waiter) -> blocked.wake(waiter, step);
             case GroupMessage.Announced notices -> deliver(notices, step);
-            case GroupMessage.Found _, GroupMessage.Answered _ -> {}
+            case GroupMessage.KnownLeader _, GroupMessage.Answered _ -> {}
         }
     }
 
-    private @Nullable Open find(GroupMessage.Name name) {
-        return name.caller().equals(self) ? open.get(name.number()) : null;
+    private @Nullable PendingCommand find(GroupMessage.AttemptId name) {
+        return name.caller().equals(self) ? pending.get(name.number()) : null;
     }
 
     /// Returns whether `name` is the command's latest attempt. The reply to an earlier attempt is not final: that
     /// attempt may have changed nothing, while the latest attempt may still change something.
-    private static boolean isLastAttempt(Open one, GroupMessage.Name name) {
-        return one.attempt == name.attempt() && one.proposer != null;
+    private static boolean isLastAttempt(PendingCommand command, GroupMessage.AttemptId name) {
+        return command.attempt == name.attempt() && command.proposer != null;
     }
 
-    private void withOpen(GroupMessage.Name name, Consumer<Open> action) {
-        Open one = find(name);
-        if (one != null && isLastAttempt(one, name)) {
-            action.accept(one);
+    private void withPending(GroupMessage.AttemptId name, Consumer<PendingCommand> action) {
+        PendingCommand command = find(name);
+        if (command != null && isLastAttempt(command, name)) {
+            action.accept(command);
         }
     }
 
     private void avoid(NodeId node, CallerStep step) {
-        avoided.put(node, step.now().nanosAfterMillis(settings.patienceMillis()));
+        avoided.put(node, step.now().nanosAfterMillis(settings.silenceTimeoutMillis()));
     }
 
-    private void answer(Open one, NodeId from, GroupMessage.Decided decided, CallerStep step) {
-        open.remove(one.number);
-        Open next = release(one, step);
+    private void answer(PendingCommand command, NodeId from, GroupMessage.Decided decided, CallerStep step) {
+        pending.remove(command.number);
+        PendingCommand next = release(command, step);
         if (next != null) {
             send(next, step);
         }
-        long awayNanos = step.replyArrivedNanos() - one.sentNanos;
-        suspects.answered(awayNanos);
-        if (one.call.id() == FENCE_ID) {
-            fences.remove(one.target.key(), one.number);
-        } else if (one.waiter != null) {
+        long roundTripNanos = step.replyArrivedNanos() - command.sentNanos;
+        suspects.answered(roundTripNanos);
+        if (command.call.id() == BARRIER_ID) {
+            barriers.remove(command.target.key(), command.number);
+        } else if (command.waiter != null) {
             blocked.answered(
-                    one.call.id(), decided.reply(), servedBy(from, decided, awayNanos), one.unanswered > 0, step);
+                    command.call.id(), decided.reply(), servedBy(from, decided, roundTripNanos), command.unanswered > 0, step);
         } else {
-            step.answer(one.call.id(), decided.reply(), servedBy(from, decided, awayNanos));
+            step.answer(command.call.id(), decided.reply(), servedBy(from, decided, roundTripNanos));
         }
     }
 
-    private Served servedBy(NodeId proposer, GroupMessage.Decided decided, long awayNanos) {
+    private Served servedBy(NodeId proposer, GroupMessage.Decided decided, long roundTripNanos) {
         List<Span> rounds = new ArrayList<>(2);
         Span.add(rounds, Stage.READ, proposer, decided.readMicros() * NANOS_PER_MICRO);
         Span.add(rounds, Stage.PREPARE, proposer, decided.prepareMicros() * NANOS_PER_MICRO);
@@ -314,7 +314,7 @@ public final class PaxosCaller implements Requester {
         long nanos = decided.micros() * NANOS_PER_MICRO;
         long ranNanos = decided.ranMicros() * NANOS_PER_MICRO;
         long roundNanos = (decided.readMicros() + decided.prepareMicros() + decided.acceptMicros()) * NANOS_PER_MICRO;
-        long linkNanos = proposer.equals(self.node()) ? 0 : Math.max(0, awayNanos - nanos);
+        long linkNanos = proposer.equals(self.node()) ? 0 : Math.max(0, roundTripNanos - nanos);
         return new Served(proposer, nanos, Math.max(0, nanos - ranNanos - roundNanos), ranNanos, linkNanos, rounds);
     }
 
@@ -333,51 +333,51 @@ public final class PaxosCaller implements Requester {
     /// fail, because no register would recognize them under the new start number.
     private void startAbove(long start, CallerStep step) {
         self = new Caller(self.node(), start + 1 + self.start() % START_SPREAD);
-        List<Open> all = List.copyOf(open.values());
-        open.clear();
-        all.forEach(one -> giveUp(one, step));
+        List<PendingCommand> all = List.copyOf(pending.values());
+        pending.clear();
+        all.forEach(command -> giveUp(command, step));
     }
 
     @Override
     public void tick(CallerStep step) {
         // Commands time out in the order of their numbers. The lowest pending number thus passes each of them
         // immediately.
-        while (!open.isEmpty() && isOverdue(oldest(), step)) {
-            giveUp(open.pollFirstEntry().getValue(), step);
+        while (!pending.isEmpty() && isOverdue(oldest(), step)) {
+            giveUp(pending.pollFirstEntry().getValue(), step);
         }
-        for (Open one : open.values()) {
-            NodeId proposer = one.proposer;
+        for (PendingCommand command : pending.values()) {
+            NodeId proposer = command.proposer;
             if (proposer == null) {
-                if (!one.isHeld && step.now().hasReached(one.sentNanos + settings.pauseMillis() * NANOS_PER_MILLI)) {
-                    send(one, step);
+                if (!command.isHeld && step.now().hasReached(command.sentNanos + settings.retryDelayMillis() * NANOS_PER_MILLI)) {
+                    send(command, step);
                 }
-            } else if (isTakenOver(one, proposer, step) || isLost(one, proposer, step)) {
-                one.unanswered++;
-                send(one, step);
+            } else if (isTakenOver(command, proposer, step) || isLost(command, proposer, step)) {
+                command.unanswered++;
+                send(command, step);
             }
         }
         if (!blocked.isEmpty()) {
-            blocked.tick(Objects.requireNonNullElse(best(step), voters.getFirst()), step);
+            blocked.tick(Objects.requireNonNullElse(preferredProposer(step), voters.getFirst()), step);
         }
     }
 
-    private boolean isOverdue(Open one, CallerStep step) {
-        boolean isBusy = one.proposer != null && step.isDelayed(one.proposer);
-        return step.now().hasReached(one.untilNanos + (isBusy ? settings.busyMillisMax() * NANOS_PER_MILLI : 0));
+    private boolean isOverdue(PendingCommand command, CallerStep step) {
+        boolean isBusy = command.proposer != null && step.isDelayed(command.proposer);
+        return step.now().hasReached(command.deadlineNanos + (isBusy ? settings.busyMillisMax() * NANOS_PER_MILLI : 0));
     }
 
     /// Returns whether a command should move to another proposer, because its proposer is silent, unreachable or no
     /// longer a voter. The silence must last for two ticks, because after a pause of this process the replies may
     /// simply be unread.
-    private boolean isTakenOver(Open one, NodeId proposer, CallerStep step) {
-        int doublings = Math.min(one.unanswered + (step.isDelayed(proposer) ? 1 : 0), DOUBLINGS_MAX);
+    private boolean isTakenOver(PendingCommand command, NodeId proposer, CallerStep step) {
+        int doublings = Math.min(command.unanswered + (step.isDelayed(proposer) ? 1 : 0), DOUBLINGS_MAX);
         boolean isSilent =
-                !proposer.equals(self.node()) && suspects.isSilent(proposer, one.sentNanos, doublings, step.now());
-        if (isSilent && one.wasSilent) {
+                !proposer.equals(self.node()) && suspects.isSilent(proposer, command.sentNanos, doublings, step.now());
+        if (isSilent && command.wasSilent) {
             suspects.add(proposer, step.now());
         }
-        one.wasSilent = isSilent;
-        boolean isTaken = !(isAlive(proposer, step) && voters.contains(proposer)) && best(step) != null;
+        command.wasSilent = isSilent;
+        boolean isTaken = !(isAlive(proposer, step) && voters.contains(proposer)) && preferredProposer(step) != null;
         if (isTaken) {
             meter.count(PaxosMeter.Event.TAKEOVER);
         }
@@ -386,13 +386,13 @@ public final class PaxosCaller implements Requester {
 
     /// Returns whether a reply is overdue, so that a message was probably lost. If this happens twice, the
     /// proposer is skipped for a while, because it may be cut off from the other replicas.
-    private boolean isLost(Open one, NodeId proposer, CallerStep step) {
+    private boolean isLost(PendingCommand command, NodeId proposer, CallerStep step) {
         boolean isLost = !step.isDelayed(proposer)
                 && step.now()
-                        .hasReached(one.sentNanos
-                                + ((settings.patienceMillis() * NANOS_PER_MILLI)
-                                        << Math.min(one.unanswered, DOUBLINGS_MAX)));
-        if (isLost && one.unanswered > 0) {
+                        .hasReached(command.sentNanos
+                                + ((settings.silenceTimeoutMillis() * NANOS_PER_MILLI)
+                                        << Math.min(command.unanswered, DOUBLINGS_MAX)));
+        if (isLost && command.unanswered > 0) {
             avoid(proposer, step);
         }
         return isLost;
@@ -400,25 +400,25 @@ public final class PaxosCaller implements Requester {
 
     /// Reports to the client that a command has no reply, and writes a barrier if the command may still take effect.
     ///
-    /// @param one a command that has already been removed from the pending commands
-    private void giveUp(Open one, CallerStep step) {
-        boolean mayHaveRun = one.unanswered > 0 || one.proposer != null;
-        release(one, step);
-        Target target = one.target;
+    /// @param command a command that has already been removed from the pending commands
+    private void giveUp(PendingCommand command, CallerStep step) {
+        boolean mayHaveRun = command.unanswered > 0 || command.proposer != null;
+        release(command, step);
+        Target target = command.target;
         Key key = target.key();
-        boolean needsFence;
-        if (one.call.id() == FENCE_ID) {
-            needsFence = fences.remove(key, one.number);
+        boolean needsBarrier;
+        if (command.call.id() == BARRIER_ID) {
+            needsBarrier = barriers.remove(key, command.number);
         } else {
-            blocked.end(one.call.id());
-            step.giveUp(one.call.id(), mayHaveRun);
-            needsFence = mayHaveRun && target.use() != Target.Use.READ && !HiddenKeys.isHidden(key);
+            blocked.end(command.call.id());
+            step.giveUp(command.call.id(), mayHaveRun);
+            needsBarrier = mayHaveRun && target.use() != Target.Use.READ && !HiddenKeys.isHidden(key);
         }
-        if (needsFence && !isDropped && settings.safeguards().has(Safeguard.FENCE_AFTER_TIMEOUT)) {
-            fences.put(key, lastNumber + 1);
+        if (needsBarrier && !isDropped && settings.safeguards().has(Safeguard.FENCE_AFTER_TIMEOUT)) {
+            barriers.put(key, lastNumber + 1);
             var read = new GroupOperation.Command(
                     Request.ofBytes(Value.of("EXISTS").bytes(), key.name()));
-            begin(new GroupRequest(FENCE_ID, FENCE_ID, key.database(), read), null, FENCE_MILLIS, step);
+            begin(new GroupRequest(BARRIER_ID, BARRIER_ID, key.database(), read), null, BARRIER_TIMEOUT_MILLIS, step);
         }
     }
 }

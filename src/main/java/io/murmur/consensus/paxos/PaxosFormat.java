@@ -30,53 +30,53 @@ public final class PaxosFormat {
 
     public static void write(Message message, BytesWriter out) {
         switch ((PaxosMessage) message) {
-            case PaxosMessage.Read ask -> begin(READ, ask, out);
-            case PaxosMessage.Prepare ask -> ask.known().writeTo(ask.ballot().writeTo(begin(PREPARE, ask, out)));
-            case PaxosMessage.Accept ask
-            when ask.writer() != 0 ->
-                ask.proposal().writeTo(begin(ACCEPT_OF_WRITER, ask, out)).i64(ask.writer());
-            case PaxosMessage.Accept ask -> ask.proposal().writeTo(begin(ACCEPT, ask, out));
-            case PaxosMessage.Purge(var epoch, var key, var ballot, var forgotten) ->
-                forgotten.writeTo(ballot.writeTo(out.u8(PURGE).varint(epoch).bytes(key.bytes())));
-            case PaxosMessage.Holds(var question, var ballot) ->
-                ballot.writeTo(out.u8(HOLDS).i64(question));
-            case PaxosMessage.Promised(var question, var newer, var forgotten) ->
-                forgotten.writeTo(newer.writeTo(out.u8(PROMISED).i64(question)));
-            case PaxosMessage.Accepted(var question) -> out.u8(ACCEPTED).i64(question);
-            case PaxosMessage.Refused(var question, var ballot) ->
-                ballot.writeTo(out.u8(REFUSED).i64(question));
-            case PaxosMessage.AskPage ask -> writeAskPage(ask, out);
+            case PaxosMessage.Read request -> begin(READ, request, out);
+            case PaxosMessage.Prepare request -> request.known().writeTo(request.ballot().writeTo(begin(PREPARE, request, out)));
+            case PaxosMessage.Accept request
+            when request.writer() != 0 ->
+                request.proposal().writeTo(begin(ACCEPT_OF_WRITER, request, out)).i64(request.writer());
+            case PaxosMessage.Accept request -> request.proposal().writeTo(begin(ACCEPT, request, out));
+            case PaxosMessage.Purge(var epoch, var key, var ballot, var purgeHistory) ->
+                purgeHistory.writeTo(ballot.writeTo(out.u8(PURGE).varint(epoch).bytes(key.bytes())));
+            case PaxosMessage.Holds(var requestId, var ballot) ->
+                ballot.writeTo(out.u8(HOLDS).i64(requestId));
+            case PaxosMessage.Promised(var requestId, var newer, var purgeHistory) ->
+                purgeHistory.writeTo(newer.writeTo(out.u8(PROMISED).i64(requestId)));
+            case PaxosMessage.Accepted(var requestId) -> out.u8(ACCEPTED).i64(requestId);
+            case PaxosMessage.Refused(var requestId, var ballot) ->
+                ballot.writeTo(out.u8(REFUSED).i64(requestId));
+            case PaxosMessage.AskPage request -> writeAskPage(request, out);
             case PaxosMessage.Page page -> writePage(page, out);
-            case PaxosMessage.Summary(var epoch, var isQuestion, var isSweeping, var digests) -> {
-                out.u8(SUMMARY).varint(epoch).u8(isQuestion ? 1 : 0).u8(isSweeping ? 1 : 0);
+            case PaxosMessage.Summary(var epoch, var isRequest, var isSweeping, var digests) -> {
+                out.u8(SUMMARY).varint(epoch).u8(isRequest ? 1 : 0).u8(isSweeping ? 1 : 0);
                 digests.forEach(out::i64);
             }
         }
     }
 
-    private static BytesWriter begin(int kind, PaxosMessage.Ask ask, BytesWriter out) {
+    private static BytesWriter begin(int kind, PaxosMessage.Ask request, BytesWriter out) {
         return out.u8(kind)
-                .i64(ask.question())
-                .varint(ask.epoch())
-                .bytes(ask.key().bytes());
+                .i64(request.requestId())
+                .varint(request.epoch())
+                .bytes(request.key().bytes());
     }
 
-    private static void writeAskPage(PaxosMessage.AskPage ask, BytesWriter out) {
-        PaxosMessage.Terms terms = ask.terms();
+    private static void writeAskPage(PaxosMessage.AskPage request, BytesWriter out) {
+        PaxosMessage.Terms terms = request.terms();
         out.u8(ASK_PAGE)
-                .i64(ask.question())
-                .varint(ask.epoch())
+                .i64(request.requestId())
+                .varint(request.epoch())
                 .varint(terms.reserved())
                 .varint(terms.active());
-        Key after = Objects.requireNonNullElse(ask.rows().key(), Key.beforeHash(0));
-        terms.forgotten().writeTo(out).i64(after.hash()).bytes(after.bytes());
-        out.varint(ask.rows().limit()).i64(ask.rows().databases()).u8(ask.withValues() ? 1 : 0);
+        Key after = Objects.requireNonNullElse(request.rows().key(), Key.beforeHash(0));
+        terms.purgeHistory().writeTo(out).i64(after.hash()).bytes(after.bytes());
+        out.varint(request.rows().limit()).i64(request.rows().databases()).u8(request.withValues() ? 1 : 0);
     }
 
     private static void writePage(PaxosMessage.Page page, BytesWriter out) {
-        page.forgotten()
+        page.purgeHistory()
                 .writeTo(out.u8(PAGE)
-                        .i64(page.question())
+                        .i64(page.requestId())
                         .u8(page.isVoter() ? 1 : 0)
                         .varint(page.era()));
         StepFormat.writeList(
@@ -99,24 +99,24 @@ public final class PaxosFormat {
                         in.i64(), in.varint(), Key.ofOwned(in.bytes()), Proposal.readFrom(in), in.i64());
             case PURGE ->
                 new PaxosMessage.Purge(
-                        in.varint(), Key.ofOwned(in.bytes()), Ballot.readFrom(in), Forgotten.readFrom(in));
+                        in.varint(), Key.ofOwned(in.bytes()), Ballot.readFrom(in), PurgeHistory.readFrom(in));
             case HOLDS -> new PaxosMessage.Holds(in.i64(), Ballot.readFrom(in));
-            case PROMISED -> new PaxosMessage.Promised(in.i64(), Proposal.readFrom(in), Forgotten.readFrom(in));
+            case PROMISED -> new PaxosMessage.Promised(in.i64(), Proposal.readFrom(in), PurgeHistory.readFrom(in));
             case ACCEPTED -> new PaxosMessage.Accepted(in.i64());
             case REFUSED -> new PaxosMessage.Refused(in.i64(), Ballot.readFrom(in));
             case ASK_PAGE ->
                 new PaxosMessage.AskPage(
                         in.i64(),
                         in.varint(),
-                        new PaxosMessage.Terms(in.varint(), in.varint(), Forgotten.readFrom(in)),
-                        new WantedRows(readPlace(in), in.count(Integer.MAX_VALUE), (int) in.i64()),
+                        new PaxosMessage.Terms(in.varint(), in.varint(), PurgeHistory.readFrom(in)),
+                        new WantedRows(readPosition(in), in.count(Integer.MAX_VALUE), (int) in.i64()),
                         in.u8() != 0);
             case PAGE ->
                 new PaxosMessage.Page(
                         in.i64(),
                         in.u8() != 0,
                         in.varint(),
-                        Forgotten.readFrom(in),
+                        PurgeHistory.readFrom(in),
                         StepFormat.readList(
                                 in, one -> new PaxosMessage.Listed(Key.ofOwned(one.bytes()), Proposal.readFrom(one))));
             case SUMMARY ->
@@ -130,7 +130,7 @@ public final class PaxosFormat {
     }
 
     /// Reads a position in the key order, which is either a key or the position just before a hash.
-    private static Key readPlace(BytesReader in) {
+    private static Key readPosition(BytesReader in) {
         long hash = in.i64();
         byte[] bytes = in.bytes();
         return bytes.length == 0 ? Key.beforeHash(hash) : Key.ofOwned(bytes);

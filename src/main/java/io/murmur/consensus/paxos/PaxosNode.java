@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 public final class PaxosNode {
 
     /// The maximum number of sweeps that have a page in flight. A page can be a few megabytes.
-    private static final int TURNS = 16;
+    private static final int PERMITS = 16;
 
     /// A sweep that is stuck loses its permit for a page after this time.
-    private static final int TURN_MILLIS = 2_000;
+    private static final int PERMIT_MILLIS = 2_000;
 
     /// New rounds on large registers wait while the running rounds on large registers hold this number of bytes.
     static final long ROUND_BYTES_MAX = 8 << 20;
@@ -29,7 +29,7 @@ public final class PaxosNode {
     final CommandTable table;
     final PaxosSettings settings;
 
-    private final Map<Sweep, Long> turns = new LinkedHashMap<>();
+    private final Map<Sweep, Long> permits = new LinkedHashMap<>();
 
     /// The hidden rows of the scripts that have run on this node. They are not stored in the register of the script's
     /// key, because a script from `EVAL` would then outlive that key.
@@ -49,7 +49,7 @@ public final class PaxosNode {
 
     /// Returns whether another round on a large register may start. A running round stops counting after a timeout,
     /// because its replica may have been dropped.
-    boolean hasRoomForLargeRound(Now now) {
+    boolean mayBeginLargeRound(Now now) {
         while (!largeRounds.isEmpty()
                 && now.hasReached(largeRounds.firstEntry().getValue().untilNanos())) {
             endLargeRound(largeRounds.firstEntry().getKey());
@@ -57,27 +57,27 @@ public final class PaxosNode {
         return roundBytes < ROUND_BYTES_MAX;
     }
 
-    void beginLargeRound(long question, int bytes, Now now) {
-        largeRounds.put(question, new LargeRound(bytes, now.nanosAfterMillis(Proposer.GIVE_UP_MILLIS)));
+    void beginLargeRound(long requestId, int bytes, Now now) {
+        largeRounds.put(requestId, new LargeRound(bytes, now.nanosAfterMillis(Proposer.TIMEOUT_MILLIS)));
         roundBytes += bytes;
     }
 
-    void endLargeRound(long question) {
-        LargeRound ended = largeRounds.remove(question);
+    void endLargeRound(long requestId) {
+        LargeRound ended = largeRounds.remove(requestId);
         roundBytes -= ended == null ? 0 : ended.bytes();
     }
 
-    boolean takeTurn(Sweep sweep, Now now) {
-        turns.values().removeIf(now::hasReached);
-        boolean isFree = turns.size() < TURNS;
+    boolean tryAcquirePermit(Sweep sweep, Now now) {
+        permits.values().removeIf(now::hasReached);
+        boolean isFree = permits.size() < PERMITS;
         if (isFree) {
-            turns.put(sweep, now.nanosAfterMillis(TURN_MILLIS));
+            permits.put(sweep, now.nanosAfterMillis(PERMIT_MILLIS));
         }
         return isFree;
     }
 
-    void endTurn(Sweep sweep) {
-        turns.remove(sweep);
+    void releasePermit(Sweep sweep) {
+        permits.remove(sweep);
     }
 
     @Nullable

@@ -36,7 +36,7 @@ public final class PaxosReplica {
     /// Work that is waiting for rows to be read from disk.
     private record Parked(WantedRows rows, Runnable work) {}
 
-    private final Site site;
+    private final ReplicaContext context;
     private final Ledger ledger;
     private final CommandTable table;
     private final Registers registers;
@@ -44,7 +44,7 @@ public final class PaxosReplica {
     private final Execution execution;
     private final Commands commands;
     private final Proposer proposer;
-    private final Upkeep upkeep;
+    private final SweepScheduler sweeps;
     private final Cleanup cleanup;
 
     private final List<GroupTask> tasks = new ArrayList<>();
@@ -53,30 +53,30 @@ public final class PaxosReplica {
     /// The number of ledger entries that are on disk.
     private long synced;
 
-    public PaxosReplica(PaxosSupplies supplies, Replicas replicas, PaxosStep step) {
-        this.site = new Site(
-                supplies.self(),
+    public PaxosReplica(PaxosDependencies dependencies, Replicas replicas, PaxosStep step) {
+        this.context = new ReplicaContext(
+                dependencies.self(),
                 replicas,
                 step,
-                supplies.node().settings,
-                supplies.settings().safeguards(),
-                supplies.random().nextLong());
-        this.ledger = supplies.ledger();
-        this.table = supplies.node().table;
+                dependencies.node().settings,
+                dependencies.settings().safeguards(),
+                dependencies.random().nextLong());
+        this.ledger = dependencies.ledger();
+        this.table = dependencies.node().table;
         this.synced = ledger.entries();
-        this.registers = new Registers(supplies.rows(), ledger, step);
-        this.acceptor = new Acceptor(registers, ledger, site);
-        this.execution = new Execution(supplies, registers, step);
-        this.commands = new Commands(site, execution, supplies.engine());
-        this.proposer = new Proposer(site, acceptor, ask -> answer(site.self, ask), commands, supplies);
-        this.upkeep = new Upkeep(new Sweep.Parts(site, acceptor, proposer, supplies.node()), ledger);
-        this.cleanup = new Cleanup(site, registers, acceptor, proposer);
+        this.registers = new Registers(dependencies.rows(), ledger, step);
+        this.acceptor = new Acceptor(registers, ledger, context);
+        this.execution = new Execution(dependencies, registers, step);
+        this.commands = new Commands(context, execution, dependencies.engine());
+        this.proposer = new Proposer(context, acceptor, ask -> answer(context.self, ask), commands, dependencies);
+        this.sweeps = new SweepScheduler(new Sweep.Parts(context, acceptor, proposer, dependencies.node()), ledger);
+        this.cleanup = new Cleanup(context, registers, acceptor, proposer);
     }
 
     /// Returns whether this replica votes. It does when it has recovered from any loss of data, and that recovery is
     /// on disk.
     public boolean isVoter() {
-        return acceptor.isVoter() && upkeep.isDurable(synced);
+        return acceptor.isVoter() && sweeps.isDurable(synced);
     }
 
     /// Returns the private keyspace that is stored in the row of a key.
@@ -96,20 +96,20 @@ public final class PaxosReplica {
                 }
             }
             case PaxosMessage.Page page -> {
-                upkeep.take(from, page);
+                sweeps.take(from, page);
                 tasks.forEach(task -> task.take(from, page));
             }
             case GroupMessage.Submit submit when commands.admit(submit) -> submit(submit);
-            case GroupMessage.Seek _ -> site.step.send(from, new GroupMessage.Found(site.self));
+            case GroupMessage.AskLeader _ -> context.step.send(from, new GroupMessage.KnownLeader(context.self));
             default -> {}
         }
     }
 
     private void serve(NodeId from, PaxosMessage.InEpoch request) {
-        if (request.epoch() != site.epoch() && site.safeguards.has(Safeguard.REFUSE_OTHER_EPOCH)) {
+        if (request.epoch() != context.epoch() && context.safeguards.has(Safeguard.REFUSE_OTHER_EPOCH)) {
             return;
         }
-        boolean votes = acceptor.isVoter() || !site.safeguards.has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
+        boolean votes = acceptor.isVoter() || !context.safeguards.has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
         switch (request) {
             case PaxosMessage.Ask ask -> {
                 if (votes) {
@@ -124,12 +124,12 @@ public final class PaxosReplica {
                 }
             }
             case PaxosMessage.AskPage ask -> sendWhenDurable(from, acceptor.page(ask));
-            case PaxosMessage.Summary summary -> upkeep.take(from, summary);
+            case PaxosMessage.Summary summary -> sweeps.take(from, summary);
         }
     }
 
     private PaxosMessage.Answer answer(NodeId to, PaxosMessage.Ask ask) {
-        PaxosMessage.Answer answer = acceptor.on(ask);
+        PaxosMessage.Answer answer = acceptor.handle(ask);
         if (ask instanceof PaxosMessage.Prepare prepare) {
             proposer.observe(prepare.ballot());
         } else if (answer instanceof PaxosMessage.Accepted) {
@@ -141,9 +141,9 @@ public final class PaxosReplica {
 
     /// Sends an acceptor's reply as soon as all ledger entries written so far are on disk.
     private void sendWhenDurable(NodeId to, Message answer) {
-        if (ledger.entries() <= synced || !site.safeguards.has(Safeguard.ANSWER_AFTER_SYNC)) {
+        if (ledger.entries() <= synced || !context.safeguards.has(Safeguard.ANSWER_AFTER_SYNC)) {
             Invariant.check(deferred.isEmpty(), "no reply may overtake a reply that waits for a sync");
-            site.step.send(to, answer);
+            context.step.send(to, answer);
         } else {
             deferred.add(new Deferred(to, answer, ledger.entries()));
         }
@@ -157,19 +157,19 @@ public final class PaxosReplica {
         synced = entries;
         while (!deferred.isEmpty() && deferred.getFirst().entries() <= synced) {
             Deferred one = deferred.remove();
-            site.step.send(one.to(), one.answer());
+            context.step.send(one.to(), one.answer());
         }
     }
 
     private void submit(GroupMessage.Submit submit) {
         Target target = Target.of(submit.operation(), submit.client().database(), table);
-        Command command = new Command(submit, target.use(), site.step.arrivedNanos());
-        if (!acceptor.isVoter() || !site.reachesMajority()) {
-            site.step.send(command.node(), new GroupMessage.Declined(submit.name(), false, null));
-        } else if (Target.isOfGroup(submit.operation())) {
+        Command command = new Command(submit, target.use(), context.step.arrivedNanos());
+        if (!acceptor.isVoter() || !context.reachesMajority()) {
+            context.step.send(command.node(), new GroupMessage.Declined(submit.attemptId(), false, null));
+        } else if (Target.isGroupTask(submit.operation())) {
             // Do not start a second task for a retry. The caller accepts the reply to any attempt of a read.
-            if (tasks.stream().noneMatch(task -> task.isFor(submit.name()))) {
-                tasks.add(new GroupTask(site, command, task -> workFor(submit.operation(), task)));
+            if (tasks.stream().noneMatch(task -> task.isFor(submit.attemptId()))) {
+                tasks.add(new GroupTask(context, command, task -> workFor(submit.operation(), task)));
             }
         } else if (target.use() != Target.Use.WRITE && execution.lacksScript(submit.operation())) {
             // This replica may have missed the SCRIPT LOAD, so read the register of the scripts first.
@@ -188,12 +188,12 @@ public final class PaxosReplica {
 
     private GroupTask.Work workFor(GroupOperation operation, GroupTask task) {
         if (operation instanceof GroupOperation.Walk walk) {
-            return new Listing(site, proposer, execution, task, walk);
+            return new Listing(context, proposer, execution, task, walk);
         }
         Request request = operation.commands().getFirst();
         return request.is(0, FenceListing.COMMAND)
-                ? new FenceListing(site, proposer, execution, task, request)
-                : new TokenRaise(site, task, request.number(1));
+                ? new FenceListing(context, proposer, execution, task, request)
+                : new TokenRaise(context, task, request.number(1));
     }
 
     /// Runs work immediately. If the work needs rows that are not in memory, it runs again when they have been
@@ -203,7 +203,7 @@ public final class PaxosReplica {
             work.run();
         } catch (RowOnDisk missing) {
             parked.add(new Parked(missing.wanted(), work));
-            site.step.load(missing.wanted());
+            context.step.load(missing.wanted());
         }
     }
 
@@ -212,11 +212,11 @@ public final class PaxosReplica {
     /// @return false if the batch became full before all such work had run
     public boolean loaded() {
         for (int left = parked.size(); left > 0; left--) {
-            if (!site.step.hasRoom()) {
+            if (!context.step.hasRoom()) {
                 return false;
             }
             Parked one = parked.remove();
-            if (site.step.isLoading(one.rows())) {
+            if (context.step.isLoading(one.rows())) {
                 parked.add(one);
             } else {
                 runInMemory(one.work());
@@ -234,7 +234,7 @@ public final class PaxosReplica {
 
     /// Starts the rounds and the other work that the messages of this batch have made possible.
     public void endBatch() {
-        upkeep.proceed();
+        sweeps.proceed();
         cleanup.proceed();
         if (!tasks.isEmpty()) {
             tasks.forEach(GroupTask::proceed);
@@ -247,7 +247,7 @@ public final class PaxosReplica {
 
     public boolean needsTicks() {
         return !proposer.isIdle()
-                || upkeep.needsTicks()
+                || sweeps.needsTicks()
                 || cleanup.needsTicks()
                 || !tasks.isEmpty()
                 || commands.needsTicks();
@@ -255,26 +255,26 @@ public final class PaxosReplica {
 
     public void tick() {
         proposer.tick();
-        upkeep.tick();
+        sweeps.tick();
         tasks.forEach(GroupTask::tick);
     }
 
     /// Starts the background work: expiry, purges and repairs. Must be called about once a second.
-    public void look() {
+    public void runPeriodic() {
         acceptor.age();
-        cleanup.look();
-        upkeep.look();
+        cleanup.runPeriodic();
+        sweeps.runPeriodic();
     }
 
     // Moves, starts and recovery.
 
     /// Applies a new partition map in which this node still has a replica of the group.
     public void follow(Replicas next) {
-        boolean isNew = next.epoch() != site.epoch() || !next.all().equals(site.all());
-        site.follow(next);
+        boolean isNew = next.epoch() != context.epoch() || !next.all().equals(context.all());
+        context.follow(next);
         if (isNew) {
             proposer.restart();
-            upkeep.restart();
+            sweeps.restart();
             cleanup.restart();
             tasks.forEach(GroupTask::decline);
             tasks.clear();
@@ -283,31 +283,31 @@ public final class PaxosReplica {
 
     /// Stops the running sweep, because the partition map has removed this replica.
     public void leave() {
-        upkeep.cancel();
+        sweeps.cancel();
     }
 
     /// Returns whether the move of this group may advance to its next stage. If not, the replica starts the necessary
     /// work.
     public boolean hasCaughtUp() {
-        return upkeep.hasCaughtUp() && upkeep.isDurable(synced);
+        return sweeps.hasCaughtUp() && sweeps.isDurable(synced);
     }
 
     /// Returns whether the replica has received what it missed while the node was down.
     public boolean isUpToDate() {
-        return upkeep.isUpToDate() && isVoter();
+        return sweeps.isUpToDate() && isVoter();
     }
 
     /// Requests missed writes, and returns whether the replica is making progress. Must be called ten times a second.
     ///
     /// @param stalled the number of consecutive earlier calls that have returned false
     public boolean catchUp(int stalled) {
-        return upkeep.catchUp(stalled % ASK_EVERY_TICKS == 0);
+        return sweeps.catchUp(stalled % ASK_EVERY_TICKS == 0);
     }
 
     /// Starts or ends a recovery, in which an operator has declared the data of all but some nodes lost.
     ///
     /// @param left the surviving nodes, or null when the recovery has filled this node
     public void recover(@Nullable Set<NodeId> left) {
-        upkeep.recover(left);
+        sweeps.recover(left);
     }
 }

@@ -30,7 +30,7 @@ public interface PaxosStep extends PaxosMeter {
     void announce(Message message);
 
     /// Reports that this replica has stored a new value for a key. See
-    /// [io.murmur.engine.keyspace.Surroundings#changed].
+    /// [io.murmur.engine.keyspace.CommandEnvironment#changed].
     default void changed(Key key, long writer) {}
 
     /// Adds a record to the log.

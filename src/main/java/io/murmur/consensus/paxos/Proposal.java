@@ -19,7 +19,7 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
 
     static final Proposal NONE = new Proposal(Ballot.NONE, 0, 0, Item.NEVER, Value.EMPTY);
 
-    private static final int HEAD_BYTES = 48;
+    private static final int HEADER_BYTES = 48;
 
     boolean exists() {
         return version > 0;
@@ -36,7 +36,7 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
     }
 
     Row toRow() {
-        BytesWriter out = new BytesWriter(HEAD_BYTES + BytesWriter.copiedOf(state.length()));
+        BytesWriter out = new BytesWriter(HEADER_BYTES + BytesWriter.copiedOf(state.length()));
         return new Row(Item.text(writeTo(out).toByteArray()).until(dueMillis), version);
     }
 

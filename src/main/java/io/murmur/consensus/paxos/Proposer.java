@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// | any other | prepare, accept |
 final class Proposer {
 
-    static final int GIVE_UP_MILLIS = 10_000;
+    static final int TIMEOUT_MILLIS = 10_000;
     private static final int BACKOFF_MILLIS = 60;
 
     /// The number of immediate retries. After more consecutive failures, a batch pauses for a random time, so that
@@ -48,7 +48,7 @@ final class Proposer {
     /// The acceptor of this replica, which the proposer calls directly. Its reply also arrives as a message once it
     /// is durable, and only that message counts towards a majority.
     @FunctionalInterface
-    interface OwnAcceptor {
+    interface LocalAcceptor {
         PaxosMessage.Answer ask(PaxosMessage.Ask ask);
     }
 
@@ -60,7 +60,7 @@ final class Proposer {
     private record Reader(boolean rewrites, Consumer<@Nullable Proposal> then) {}
 
     /// The work on one key: the batch in progress, its current round, and the commands that wait for the next batch.
-    private static final class Line {
+    private static final class KeyQueue {
         private final Key key;
         private final ArrayDeque<Command> waiting = new ArrayDeque<>(2);
         private final List<Reader> waitingReaders = new ArrayList<>();
@@ -79,11 +79,11 @@ final class Proposer {
         private int failures;
         private int resends;
         private boolean isLarge;
-        private long askedNanos;
-        private long againNanos;
-        private long giveUpNanos;
+        private long roundStartNanos;
+        private long retryNanos;
+        private long deadlineNanos;
 
-        private Line(Key key) {
+        private KeyQueue(Key key) {
             this.key = key;
         }
 
@@ -92,37 +92,37 @@ final class Proposer {
         }
     }
 
-    private final Site site;
+    private final ReplicaContext context;
     private final Acceptor acceptor;
-    private final OwnAcceptor own;
+    private final LocalAcceptor localAcceptor;
     private final Commands commands;
     private final PaxosNode node;
     private final RandomGenerator random;
 
-    private final Map<Key, Line> lines = new LinkedHashMap<>();
-    private final LookupTable<Long, Line> asked = new LookupTable<>();
-    private final ArrayDeque<Line> ready = new ArrayDeque<>();
+    private final Map<Key, KeyQueue> queues = new LinkedHashMap<>();
+    private final LookupTable<Long, KeyQueue> byRequestId = new LookupTable<>();
+    private final ArrayDeque<KeyQueue> ready = new ArrayDeque<>();
 
     /// The keys with large registers that are waiting for other large rounds to end.
-    private final ArrayDeque<Line> large = new ArrayDeque<>();
+    private final ArrayDeque<KeyQueue> large = new ArrayDeque<>();
 
     /// The highest ballot that this proposer has used or seen.
     private Ballot highest = Ballot.NONE;
-    private Forgotten forgotten = Forgotten.NONE;
+    private PurgeHistory purgeHistory = PurgeHistory.NONE;
     private long id;
 
-    Proposer(Site site, Acceptor acceptor, OwnAcceptor own, Commands commands, PaxosSupplies supplies) {
-        this.site = site;
+    Proposer(ReplicaContext context, Acceptor acceptor, LocalAcceptor localAcceptor, Commands commands, PaxosDependencies dependencies) {
+        this.context = context;
         this.acceptor = acceptor;
-        this.own = own;
+        this.localAcceptor = localAcceptor;
         this.commands = commands;
-        this.node = supplies.node();
-        this.random = supplies.random();
+        this.node = dependencies.node();
+        this.random = dependencies.random();
         this.id = random.nextLong();
     }
 
     boolean isIdle() {
-        return lines.isEmpty();
+        return queues.isEmpty();
     }
 
     /// Records a ballot that another proposer has used, so that the next prepare uses a higher one.
@@ -134,148 +134,148 @@ final class Proposer {
     /// the proposer takes a new id, which makes it prepare every key again.
     void restart() {
         id = random.nextLong();
-        lines.values().stream().filter(line -> line.ask != null).toList().forEach(this::fail);
+        queues.values().stream().filter(queue -> queue.ask != null).toList().forEach(this::fail);
     }
 
     void submit(Key key, Command command) {
-        lineOf(key).waiting.add(command);
+        queueOf(key).waiting.add(command);
     }
 
     /// Reads the chosen value of a register, and deletes any expired rows in it.
     void read(Key key, Consumer<@Nullable Proposal> then) {
-        lineOf(key).waitingReaders.add(new Reader(false, then));
+        queueOf(key).waitingReaders.add(new Reader(false, then));
     }
 
     /// Reads the chosen value like [#read], and has it accepted again under a ballot later than `seen`.
     void rewrite(Key key, Ballot seen, Consumer<@Nullable Proposal> then) {
         observe(seen);
-        lineOf(key).waitingReaders.add(new Reader(true, then));
+        queueOf(key).waitingReaders.add(new Reader(true, then));
     }
 
-    private Line lineOf(Key key) {
-        return lines.computeIfAbsent(key, _ -> {
-            ready.add(new Line(key));
+    private KeyQueue queueOf(Key key) {
+        return queues.computeIfAbsent(key, _ -> {
+            ready.add(new KeyQueue(key));
             return ready.getLast();
         });
     }
 
     /// Begins the rounds that are due, until the shard's batch is full.
     void endBatch() {
-        while (!large.isEmpty() && site.step.hasRoom() && node.hasRoomForLargeRound(site.step.now())) {
+        while (!large.isEmpty() && context.step.hasRoom() && node.mayBeginLargeRound(context.step.now())) {
             begin(large.remove());
         }
-        while (!ready.isEmpty() && site.step.hasRoom()) {
-            Line line = ready.remove();
-            if (node.hasRoomForLargeRound(site.step.now())
-                    || acceptor.held(line.key).state().length() <= SMALL_BYTES_MAX) {
-                begin(line);
+        while (!ready.isEmpty() && context.step.hasRoom()) {
+            KeyQueue queue = ready.remove();
+            if (node.mayBeginLargeRound(context.step.now())
+                    || acceptor.held(queue.key).state().length() <= SMALL_BYTES_MAX) {
+                begin(queue);
             } else {
-                large.add(line);
+                large.add(queue);
             }
         }
     }
 
-    private void begin(Line line) {
-        if (line.failures == 0) {
-            line.giveUpNanos = site.step.now().nanosAfterMillis(GIVE_UP_MILLIS);
+    private void begin(KeyQueue queue) {
+        if (queue.failures == 0) {
+            queue.deadlineNanos = context.step.now().nanosAfterMillis(TIMEOUT_MILLIS);
         }
-        while (!line.waiting.isEmpty() && line.batch.size() < BATCH_COMMANDS_MAX) {
-            line.batch.add(line.waiting.remove());
+        while (!queue.waiting.isEmpty() && queue.batch.size() < BATCH_COMMANDS_MAX) {
+            queue.batch.add(queue.waiting.remove());
         }
-        line.readers.addAll(line.waitingReaders);
-        line.waitingReaders.clear();
-        Proposal held = acceptor.isVoter() ? acceptor.held(line.key) : Proposal.NONE;
-        if (line.failures > 0 || line.rewrites() || !beginSingleRound(line, held)) {
-            observe(acceptor.floor().max(held.ballot()));
+        queue.readers.addAll(queue.waitingReaders);
+        queue.waitingReaders.clear();
+        Proposal held = acceptor.isVoter() ? acceptor.held(queue.key) : Proposal.NONE;
+        if (queue.failures > 0 || queue.rewrites() || !beginSingleRound(queue, held)) {
+            observe(acceptor.minPromise().max(held.ballot()));
             highest = new Ballot(highest.era(), highest.round() + 1, id, 0);
-            site.step.count(PaxosMeter.Event.PREPARE);
+            context.step.count(PaxosMeter.Event.PREPARE);
             ask(
-                    line,
-                    new PaxosMessage.Prepare(site.nextQuestion(), site.epoch(), line.key, highest, held.ballot()),
+                    queue,
+                    new PaxosMessage.Prepare(context.nextRequestId(), context.epoch(), queue.key, highest, held.ballot()),
                     held);
         }
     }
 
     /// Tries to handle the batch with a single read or accept round. Returns false if the batch needs a prepare.
-    private boolean beginSingleRound(Line line, Proposal held) {
+    private boolean beginSingleRound(KeyQueue queue, Proposal held) {
         boolean isOwn = held.exists() && held.ballot().proposer() == id;
-        if (!isOwn && line.batch.stream().anyMatch(one -> one.use == Target.Use.WRITE)) {
+        if (!isOwn && queue.batch.stream().anyMatch(command -> command.use == Target.Use.WRITE)) {
             return false;
         }
-        Register register = execute(line, held);
+        Register register = execute(queue, held);
         if (!register.isChanged()) {
-            site.step.count(PaxosMeter.Event.READ);
-            ask(line, new PaxosMessage.Read(site.nextQuestion(), site.epoch(), line.key), held);
+            context.step.count(PaxosMeter.Event.READ);
+            ask(queue, new PaxosMessage.Read(context.nextRequestId(), context.epoch(), queue.key), held);
         } else if (isOwn) {
-            accept(line, register, held.ballot().nextStep(), held);
+            accept(queue, register, held.ballot().nextStep(), held);
         }
         return isOwn || !register.isChanged();
     }
 
     /// Executes the batch on the value `base`. If `base` is the batch's own earlier proposal, the commands that are
     /// recorded in it do not run again, so their side effects are kept.
-    private Register execute(Line line, Proposal base) {
-        if (!base.ballot().equals(line.proposed)) {
-            line.effects = new Execution.Effects();
+    private Register execute(KeyQueue queue, Proposal base) {
+        if (!base.ballot().equals(queue.proposed)) {
+            queue.effects = new Execution.Effects();
         }
-        if (acceptor.tokenFloor() > forgotten.token()) {
-            forgotten = new Forgotten(forgotten.marks(), acceptor.tokenFloor());
+        if (acceptor.lastPurgedToken() > purgeHistory.token()) {
+            purgeHistory = new PurgeHistory(purgeHistory.marks(), acceptor.lastPurgedToken());
         }
-        Register register = new Register(line.key, base);
-        commands.execute(line.batch, register, forgotten, line.effects)
+        Register register = new Register(queue.key, base);
+        commands.execute(queue.batch, register, purgeHistory, queue.effects)
                 .reversed()
-                .forEach(line.waiting::addFirst);
+                .forEach(queue.waiting::addFirst);
         return register;
     }
 
-    private void accept(Line line, Register register, Ballot ballot, Proposal base) {
-        line.batch.forEach(one -> one.isProposed |= one.outcome.hasEffect());
+    private void accept(KeyQueue queue, Register register, Ballot ballot, Proposal base) {
+        queue.batch.forEach(command -> command.isProposed |= command.outcome.hasEffect());
         Invariant.check(ballot.proposer() == id, "a proposer must use only its own ballots of this epoch");
         Invariant.check(
-                line.proposed == null || ballot.isAfter(line.proposed),
+                queue.proposed == null || ballot.isAfter(queue.proposed),
                 "a retried batch must use a later ballot");
-        line.proposed = ballot;
-        long purgeMillis = site.step.now().wallMillis() + site.settings.purgeMillis();
+        queue.proposed = ballot;
+        long purgeMillis = context.step.now().wallMillis() + context.settings.purgeMillis();
         Proposal next = register.propose(ballot, base.version() + 1, purgeMillis);
-        site.step.count(PaxosMeter.Event.ACCEPT);
-        ask(line, new PaxosMessage.Accept(site.nextQuestion(), site.epoch(), line.key, next, writerOf(line)), next);
+        context.step.count(PaxosMeter.Event.ACCEPT);
+        ask(queue, new PaxosMessage.Accept(context.nextRequestId(), context.epoch(), queue.key, next, writerOf(queue)), next);
     }
 
-    private static long writerOf(Line line) {
+    private static long writerOf(KeyQueue queue) {
         long writer =
-                line.batch.isEmpty() ? 0 : line.batch.getFirst().submit.client().writer();
+                queue.batch.isEmpty() ? 0 : queue.batch.getFirst().submit.client().writer();
         boolean isAlone = writer != 0
-                && line.batch.stream().allMatch(one -> one.submit.client().writer() == writer)
-                && line.effects.lookups().stream().noneMatch(Lookups::hasExpired);
+                && queue.batch.stream().allMatch(command -> command.submit.client().writer() == writer)
+                && queue.effects.lookups().stream().noneMatch(Lookups::hasExpired);
         return isAlone ? writer : 0;
     }
 
     /// Starts a round. The local acceptor gets the request first, so its row always holds the last proposal of this
     /// proposer or a later one.
-    private void ask(Line line, PaxosMessage.Ask ask, Proposal known) {
-        Invariant.check(line.ask == null, "a key must have only one round at a time");
-        line.ask = ask;
-        line.round = Round.begin(known);
-        line.isLarge = known.state().length() > SMALL_BYTES_MAX;
-        if (line.isLarge) {
-            node.beginLargeRound(ask.question(), known.state().length(), site.step.now());
+    private void ask(KeyQueue queue, PaxosMessage.Ask ask, Proposal known) {
+        Invariant.check(queue.ask == null, "a key must have only one round at a time");
+        queue.ask = ask;
+        queue.round = Round.begin(known);
+        queue.isLarge = known.state().length() > SMALL_BYTES_MAX;
+        if (queue.isLarge) {
+            node.beginLargeRound(ask.requestId(), known.state().length(), context.step.now());
         }
-        line.resends = ask instanceof PaxosMessage.Accept && line.isLarge ? RESENDS_SKIPPED : 0;
-        line.askedNanos = site.step.runningNanos();
-        asked.put(ask.question(), line);
-        if (acceptor.isVoter() && own.ask(ask) instanceof PaxosMessage.Refused refused) {
-            answered(site.self, refused);
+        queue.resends = ask instanceof PaxosMessage.Accept && queue.isLarge ? RESENDS_SKIPPED : 0;
+        queue.roundStartNanos = context.step.runningNanos();
+        byRequestId.put(ask.requestId(), queue);
+        if (acceptor.isVoter() && localAcceptor.ask(ask) instanceof PaxosMessage.Refused refused) {
+            answered(context.self, refused);
         } else {
-            sendToOthers(line, ask);
+            sendToOthers(queue, ask);
         }
     }
 
-    private void sendToOthers(Line line, PaxosMessage.Ask ask) {
-        line.againNanos = site.resendNanos(line.resends++);
-        List<NodeId> all = site.all();
+    private void sendToOthers(KeyQueue queue, PaxosMessage.Ask ask) {
+        queue.retryNanos = context.resendNanos(queue.resends++);
+        List<NodeId> all = context.all();
         for (int place = 0; place < all.size(); place++) {
-            if (!all.get(place).equals(site.self) && !line.round.hasAgreed(place)) {
-                site.step.send(all.get(place), ask);
+            if (!all.get(place).equals(context.self) && !queue.round.hasAgreed(place)) {
+                context.step.send(all.get(place), ask);
             }
         }
     }
@@ -284,96 +284,96 @@ final class Proposer {
         if (answer instanceof PaxosMessage.Refused refused) {
             observe(refused.promised());
         } else if (answer instanceof PaxosMessage.Promised promised) {
-            forgotten = forgotten.with(promised.forgotten());
+            purgeHistory = purgeHistory.with(promised.purgeHistory());
         }
-        Line line = asked.get(answer.question());
-        if (line == null) {
+        KeyQueue queue = byRequestId.get(answer.requestId());
+        if (queue == null) {
             return;
         } else if (answer instanceof PaxosMessage.Refused) {
-            site.step.count(PaxosMeter.Event.CONFLICT);
+            context.step.count(PaxosMeter.Event.CONFLICT);
         }
         Invariant.check(
-                line.ask != null && line.ask.question() == answer.question(),
+                queue.ask != null && queue.ask.requestId() == answer.requestId(),
                 "a reply must count only for the round that requested it");
-        line.round = line.round.on(from, answer, site.replicas(), site.safeguards);
-        switch (line.round.state()) {
+        queue.round = queue.round.on(from, answer, context.replicas(), context.safeguards);
+        switch (queue.round.state()) {
             case OPEN -> {}
-            case FAILED -> fail(line);
-            case SUCCEEDED -> succeed(line, line.round.latest(), endRound(line));
+            case FAILED -> fail(queue);
+            case SUCCEEDED -> succeed(queue, queue.round.latest(), endRound(queue));
         }
     }
 
-    private PaxosMessage.Ask endRound(Line line) {
-        PaxosMessage.Ask ask = Objects.requireNonNull(line.ask);
-        asked.remove(ask.question());
-        line.ask = null;
-        line.round = NO_ROUND;
-        if (line.isLarge) {
-            node.endLargeRound(ask.question());
+    private PaxosMessage.Ask endRound(KeyQueue queue) {
+        PaxosMessage.Ask ask = Objects.requireNonNull(queue.ask);
+        byRequestId.remove(ask.requestId());
+        queue.ask = null;
+        queue.round = NO_ROUND;
+        if (queue.isLarge) {
+            node.endLargeRound(ask.requestId());
         }
-        long nanos = Math.max(0, site.step.arrivedNanos() - line.askedNanos);
-        line.batch.forEach(one -> one.waited(ask, nanos));
+        long nanos = Math.max(0, context.step.arrivedNanos() - queue.roundStartNanos);
+        queue.batch.forEach(command -> command.waited(ask, nanos));
         return ask;
     }
 
-    private void fail(Line line) {
-        endRound(line);
-        line.isPaused = ++line.failures > QUICK_RETRIES;
-        if (line.isPaused) {
-            line.againNanos = site.step.now().nanosAfterMillis(random.nextInt(BACKOFF_MILLIS));
+    private void fail(KeyQueue queue) {
+        endRound(queue);
+        queue.isPaused = ++queue.failures > QUICK_RETRIES;
+        if (queue.isPaused) {
+            queue.retryNanos = context.step.now().nanosAfterMillis(random.nextInt(BACKOFF_MILLIS));
         } else {
-            ready.add(line);
+            ready.add(queue);
         }
     }
 
-    private void succeed(Line line, Proposal latest, PaxosMessage.Ask ask) {
+    private void succeed(KeyQueue queue, Proposal latest, PaxosMessage.Ask ask) {
         if (ask instanceof PaxosMessage.Prepare prepare) {
-            Register register = execute(line, latest);
+            Register register = execute(queue, latest);
             // The value that the prepare found may not be chosen yet, so it must be accepted again even if nothing
             // changes.
-            boolean isFound = latest.exists() && site.safeguards.has(Safeguard.DECIDE_WHAT_WAS_FOUND);
-            if (register.isChanged() || isFound || line.rewrites()) {
-                accept(line, register, prepare.ballot(), latest);
+            boolean isFound = latest.exists() && context.safeguards.has(Safeguard.REACCEPT_FOUND_VALUE);
+            if (register.isChanged() || isFound || queue.rewrites()) {
+                accept(queue, register, prepare.ballot(), latest);
                 return;
             }
         }
-        commands.answer(line.batch, line.key, line.effects, ask.question());
-        end(line, latest);
+        commands.answer(queue.batch, queue.key, queue.effects, ask.requestId());
+        end(queue, latest);
     }
 
-    private void end(Line line, @Nullable Proposal chosen) {
-        Invariant.check(line.ask == null, "a batch must not end during a round");
-        List<Reader> readers = List.copyOf(line.readers);
-        line.readers.clear();
-        line.batch.clear();
-        line.failures = 0;
-        line.isPaused = false;
-        line.proposed = null;
-        if (line.waiting.isEmpty() && line.waitingReaders.isEmpty()) {
-            lines.remove(line.key);
+    private void end(KeyQueue queue, @Nullable Proposal chosen) {
+        Invariant.check(queue.ask == null, "a batch must not end during a round");
+        List<Reader> readers = List.copyOf(queue.readers);
+        queue.readers.clear();
+        queue.batch.clear();
+        queue.failures = 0;
+        queue.isPaused = false;
+        queue.proposed = null;
+        if (queue.waiting.isEmpty() && queue.waitingReaders.isEmpty()) {
+            queues.remove(queue.key);
         } else {
-            ready.add(line);
+            ready.add(queue);
         }
         readers.forEach(reader -> reader.then().accept(chosen));
     }
 
     void tick() {
-        Now now = site.step.now();
-        for (Line line : List.copyOf(lines.values())) {
-            PaxosMessage.Ask ask = line.ask;
-            if ((ask == null && !line.isPaused) || !now.hasReached(line.againNanos)) {
+        Now now = context.step.now();
+        for (KeyQueue queue : List.copyOf(queues.values())) {
+            PaxosMessage.Ask ask = queue.ask;
+            if ((ask == null && !queue.isPaused) || !now.hasReached(queue.retryNanos)) {
                 continue;
             }
-            if (now.hasReached(line.giveUpNanos)) {
+            if (now.hasReached(queue.deadlineNanos)) {
                 if (ask != null) {
-                    endRound(line);
+                    endRound(queue);
                 }
-                end(line, null);
+                end(queue, null);
             } else if (ask == null) {
-                line.isPaused = false;
-                ready.add(line);
+                queue.isPaused = false;
+                ready.add(queue);
             } else {
-                sendToOthers(line, ask);
+                sendToOthers(queue, ask);
             }
         }
     }

@@ -42,19 +42,19 @@ final class Register {
 
     private final Key key;
     private final Map<Key, Item> items = new TreeMap<>();
-    private final Map<NodeId, OfCaller> processes = new TreeMap<>();
+    private final Map<NodeId, CallerReplies> callers = new TreeMap<>();
     private long bytes;
     private boolean isChanged;
 
     /// The stored replies for one node. They belong to the node's latest process that has changed the register.
-    private static final class OfCaller {
+    private static final class CallerReplies {
         private final Caller caller;
         private final NavigableMap<Long, Reply> replies = new TreeMap<>();
 
         /// The caller no longer waits for any command with a lower number than this.
         private long floor;
 
-        private OfCaller(Caller caller, long floor) {
+        private CallerReplies(Caller caller, long floor) {
             this.caller = caller;
             this.floor = floor;
         }
@@ -86,11 +86,11 @@ final class Register {
                 put(in.u8() == 0 ? key : Key.ofOwned(in.bytes()), Item.readFrom(in));
             }
             while (!in.isAtEnd()) {
-                OfCaller one = new OfCaller(new Caller(new NodeId(in.i64()), in.varint()), in.varint());
+                CallerReplies stored = new CallerReplies(new Caller(new NodeId(in.i64()), in.varint()), in.varint());
                 for (int left = in.count(in.remaining()); left > 0; left--) {
-                    one.replies.put(one.floor + in.varint(), ReplyFormat.read(in));
+                    stored.replies.put(stored.floor + in.varint(), ReplyFormat.read(in));
                 }
-                processes.put(one.caller.node(), one);
+                callers.put(stored.caller.node(), stored);
             }
         }
         isChanged = false;
@@ -128,7 +128,7 @@ final class Register {
     }
 
     /// Returns whether these changes keep the register within its size limit, or at least do not enlarge it.
-    boolean hasRoomFor(Map<Key, @Nullable Item> changes) {
+    boolean fits(Map<Key, @Nullable Item> changes) {
         long more = 0;
         for (var change : changes.entrySet()) {
             more += weightOf(change.getKey(), change.getValue())
@@ -142,14 +142,14 @@ final class Register {
     }
 
     /// Returns the rows that have expired or that have an expired field.
-    List<Key> endedBy(long wallMillis) {
-        List<Key> ended = new ArrayList<>();
+    List<Key> expiredBy(long wallMillis) {
+        List<Key> expired = new ArrayList<>();
         items.forEach((row, item) -> {
             if (item.dueAt() <= wallMillis) {
-                ended.add(row);
+                expired.add(row);
             }
         });
-        return ended;
+        return expired;
     }
 
     /// Returns whether only counters are left, so that the register may be purged.
@@ -160,55 +160,55 @@ final class Register {
 
     /// Returns the stored reply of a command that has taken effect, or null if there is none.
     @Nullable
-    Reply replyTo(GroupMessage.Name name) {
-        OfCaller one = processes.get(name.caller().node());
-        return one != null && one.caller.equals(name.caller()) ? one.replies.get(name.number()) : null;
+    Reply replyTo(GroupMessage.AttemptId name) {
+        CallerReplies stored = callers.get(name.caller().node());
+        return stored != null && stored.caller.equals(name.caller()) ? stored.replies.get(name.number()) : null;
     }
 
     /// Returns the mark that says which commands of a node must no longer run, or null if the node has not written.
-    Forgotten.@Nullable Mark markOf(NodeId node) {
-        OfCaller one = processes.get(node);
-        return one == null ? null : new Forgotten.Mark(one.caller, one.floor);
+    PurgeHistory.@Nullable Mark markOf(NodeId node) {
+        CallerReplies stored = callers.get(node);
+        return stored == null ? null : new PurgeHistory.Mark(stored.caller, stored.floor);
     }
 
     /// Prevents all commands that the caller of `submit` no longer waits for from running, and drops their replies.
     void raiseFloor(GroupMessage.Submit submit) {
-        Caller caller = submit.name().caller();
-        OfCaller one = processes.get(caller.node());
+        Caller caller = submit.attemptId().caller();
+        CallerReplies stored = callers.get(caller.node());
         Invariant.check(
-                one == null || one.caller.start() <= caller.start(),
+                stored == null || stored.caller.start() <= caller.start(),
                 "a command of an earlier process must not run after one of a later process");
-        if (one == null || !one.caller.equals(caller)) {
-            one = new OfCaller(caller, 0);
-            processes.put(caller.node(), one);
+        if (stored == null || !stored.caller.equals(caller)) {
+            stored = new CallerReplies(caller, 0);
+            callers.put(caller.node(), stored);
         }
-        one.forgetBelow(submit.floor());
+        stored.forgetBelow(submit.floor());
         isChanged = true;
     }
 
     /// Stores the reply of a command. The mark of [#markOf] must not cover the command.
     void remember(GroupMessage.Submit submit, Reply reply) {
         raiseFloor(submit);
-        OfCaller one =
-                Objects.requireNonNull(processes.get(submit.name().caller().node()));
-        Reply previous = one.replies.put(submit.name().number(), reply);
+        CallerReplies stored =
+                Objects.requireNonNull(callers.get(submit.attemptId().caller().node()));
+        Reply previous = stored.replies.put(submit.attemptId().number(), reply);
         Invariant.check(previous == null, "a command must take effect only once");
     }
 
     /// Drops the replies of the callers with the most bytes until the rest fits. A caller that retries such a command
     /// gets no reply.
     private void limitReplies() {
-        while (processes.values().stream().mapToLong(OfCaller::replyBytes).sum() > REPLY_BYTES_MAX) {
-            OfCaller largest = Collections.max(processes.values(), Comparator.comparingLong(OfCaller::replyBytes));
+        while (callers.values().stream().mapToLong(CallerReplies::replyBytes).sum() > REPLY_BYTES_MAX) {
+            CallerReplies largest = Collections.max(callers.values(), Comparator.comparingLong(CallerReplies::replyBytes));
             largest.forgetBelow(largest.end());
         }
     }
 
     /// Returns the information that the group must keep when this register is purged.
-    Forgotten remains() {
-        return new Forgotten(
-                processes.values().stream()
-                        .map(one -> new Forgotten.Mark(one.caller, one.end()))
+    PurgeHistory purgeHistory() {
+        return new PurgeHistory(
+                callers.values().stream()
+                        .map(stored -> new PurgeHistory.Mark(stored.caller, stored.end()))
                         .toList(),
                 Pages.numberIn(items.get(HiddenKeys.LAST_TOKEN)));
     }
@@ -221,12 +221,12 @@ final class Register {
         BytesWriter out = new BytesWriter(128).varint(items.size());
         items.forEach((row, item) ->
                 item.writeTo(row.equals(key) ? out.u8(0) : out.u8(1).bytes(row.bytes())));
-        for (OfCaller one : processes.values()) {
-            out.i64(one.caller.node().bits())
-                    .varint(one.caller.start())
-                    .varint(one.floor)
-                    .varint(one.replies.size());
-            one.replies.forEach((number, reply) -> ReplyFormat.write(reply, out.varint(number - one.floor)));
+        for (CallerReplies stored : callers.values()) {
+            out.i64(stored.caller.node().bits())
+                    .varint(stored.caller.start())
+                    .varint(stored.floor)
+                    .varint(stored.replies.size());
+            stored.replies.forEach((number, reply) -> ReplyFormat.write(reply, out.varint(number - stored.floor)));
         }
         long due = isEmpty() ? purgeMillis : Item.NEVER;
         for (Item item : items.values()) {

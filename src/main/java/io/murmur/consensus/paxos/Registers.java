@@ -34,7 +34,7 @@ final class Registers {
         try {
             return findInMemory(key);
         } catch (RowOnDisk _) {
-            return keep(key, Proposal.of(rows.find(key)));
+            return cacheLast(key, Proposal.of(rows.find(key)));
         }
     }
 
@@ -42,10 +42,10 @@ final class Registers {
     ///
     /// @throws RowOnDisk if the row must first be loaded from disk
     Proposal findInMemory(Key key) {
-        return Objects.equals(key, lastKey) ? last : keep(key, Proposal.of(rows.findInMemory(key)));
+        return Objects.equals(key, lastKey) ? last : cacheLast(key, Proposal.of(rows.findInMemory(key)));
     }
 
-    private Proposal keep(Key key, Proposal proposal) {
+    private Proposal cacheLast(Key key, Proposal proposal) {
         lastKey = key;
         last = proposal;
         return proposal;
@@ -78,7 +78,7 @@ final class Registers {
     }
 
     private void put(Key key, Proposal proposal) {
-        keep(key, proposal);
+        cacheLast(key, proposal);
         if (proposal.exists()) {
             // Cache the row, because every replica reads it for the next command on the key, even for a plain write.
             rows.putAndCache(key, proposal.toRow());
@@ -89,7 +89,7 @@ final class Registers {
 
     /// Returns the keys of the registers whose [Proposal#dueMillis] has passed.
     List<Key> due(int limit) {
-        return rows.endedBy(step.now().wallMillis(), limit);
+        return rows.expiredBy(step.now().wallMillis(), limit);
     }
 
     /// Hides a register from [#due] until the given time. The proposal does not change, so nothing is logged.

@@ -30,15 +30,15 @@ record Round(Proposal latest, int agreed, State state) {
         return new Round(known, 0, State.OPEN);
     }
 
-    boolean hasAgreed(int place) {
-        return (agreed >> place & 1) != 0;
+    boolean hasAgreed(int index) {
+        return (agreed >> index & 1) != 0;
     }
 
     /// Returns the state of this round after a reply to its request.
     Round on(NodeId from, PaxosMessage.Answer answer, Replicas replicas, Safeguards safeguards) {
         List<NodeId> all = replicas.all();
-        int place = all.indexOf(from);
-        if (state != State.OPEN || place < 0) {
+        int index = all.indexOf(from);
+        if (state != State.OPEN || index < 0) {
             return this;
         }
         Proposal next = switch (answer) {
@@ -46,16 +46,16 @@ record Round(Proposal latest, int agreed, State state) {
             case PaxosMessage.Accepted _ -> latest;
             case PaxosMessage.Holds(_, var accepted) -> accepted.equals(latest.ballot()) ? latest : null;
             case PaxosMessage.Promised(_, var newer, _) ->
-                newer.ballot().isAfter(latest.ballot()) && safeguards.has(Safeguard.PROPOSE_WHAT_MAY_BE_CHOSEN)
+                newer.ballot().isAfter(latest.ballot()) && safeguards.has(Safeguard.PROPOSE_LATEST_ACCEPTED)
                         ? newer
                         : latest;
         };
         if (next == null) {
             return new Round(latest, agreed, State.FAILED);
         }
-        int more = agreed | 1 << place;
-        boolean isEnough = replicas.isMajority(node -> (more >> all.indexOf(node) & 1) != 0)
+        int nowAgreed = agreed | 1 << index;
+        boolean hasMajority = replicas.isMajority(node -> (nowAgreed >> all.indexOf(node) & 1) != 0)
                 || (answer instanceof PaxosMessage.Holds && !safeguards.has(Safeguard.READ_FROM_MAJORITY));
-        return new Round(next, more, isEnough ? State.SUCCEEDED : State.OPEN);
+        return new Round(next, nowAgreed, hasMajority ? State.SUCCEEDED : State.OPEN);
     }
 }

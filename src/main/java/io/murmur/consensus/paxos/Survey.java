@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 /// Mutable.
 final class Survey {
 
-    private final Site site;
-    private final PaxosMessage.AskPage ask;
+    private final ReplicaContext context;
+    private final PaxosMessage.AskPage request;
     private final Collection<NodeId> withValues;
     private final Map<NodeId, PaxosMessage.Page> pages = new TreeMap<>();
     private int sends;
-    private long againNanos;
+    private long resendNanos;
 
     /// Sends the request to all reachable replicas, including this one.
     ///
     /// @param withValues the replicas that should send the values too, and not only the ballots
-    Survey(Site site, PaxosMessage.Terms terms, WantedRows rows, Collection<NodeId> withValues) {
-        this.site = site;
-        this.ask = new PaxosMessage.AskPage(site.nextQuestion(), site.epoch(), terms, rows, false);
+    Survey(ReplicaContext context, PaxosMessage.Terms terms, WantedRows rows, Collection<NodeId> withValues) {
+        this.context = context;
+        this.request = new PaxosMessage.AskPage(context.nextRequestId(), context.epoch(), terms, rows, false);
         this.withValues = withValues;
         send();
     }
@@ -35,25 +35,25 @@ final class Survey {
     /// Sends the request to the replicas that have not replied as voters. Another replica that has replied as a
     /// non-voter is asked again, because it may have been filled in the meantime.
     private void send() {
-        againNanos = site.resendNanos(sends++);
-        for (NodeId node : site.all()) {
-            if (site.isReachable(node) && !(isVoter(node) || (node.equals(site.self) && has(node)))) {
-                site.step.send(
+        resendNanos = context.resendNanos(sends++);
+        for (NodeId node : context.all()) {
+            if (context.isReachable(node) && !(isVoter(node) || (node.equals(context.self) && has(node)))) {
+                context.step.send(
                         node,
                         new PaxosMessage.AskPage(
-                                ask.question(), ask.epoch(), ask.terms(), ask.rows(), withValues.contains(node)));
+                                request.requestId(), request.epoch(), request.terms(), request.rows(), withValues.contains(node)));
             }
         }
     }
 
     void tick() {
-        if (site.step.now().hasReached(againNanos)) {
+        if (context.step.now().hasReached(resendNanos)) {
             send();
         }
     }
 
     void take(NodeId from, PaxosMessage.Page page) {
-        if (page.question() == ask.question() && site.all().contains(from) && !isVoter(from)) {
+        if (page.requestId() == request.requestId() && context.all().contains(from) && !isVoter(from)) {
             pages.put(from, page);
         }
     }
@@ -74,7 +74,7 @@ final class Survey {
     }
 
     boolean hasMajority() {
-        return site.replicas().isMajority(this::isVoter);
+        return context.replicas().isMajority(this::isVoter);
     }
 
     Collection<PaxosMessage.Page> pages() {
@@ -117,7 +117,7 @@ final class Survey {
             for (NodeId node : held.keySet()) {
                 latest = nodes.test(node) ? latest.max(at(node).ballot()) : latest;
             }
-            return under(latest);
+            return withBallot(latest);
         }
 
         /// Returns the proposal that a majority of the given voters holds, or null if there is none.
@@ -127,13 +127,13 @@ final class Survey {
                 Ballot ballot = at(node).ballot();
                 if (voters.isMajority(
                         other -> isVoter(other) && at(other).ballot().equals(ballot))) {
-                    return under(ballot);
+                    return withBallot(ballot);
                 }
             }
             return null;
         }
 
-        private Proposal under(Ballot ballot) {
+        private Proposal withBallot(Ballot ballot) {
             Proposal found = Proposal.NONE;
             for (Proposal one : held.values()) {
                 found = one.ballot().equals(ballot) && (one.isComplete() || !found.exists()) ? one : found;

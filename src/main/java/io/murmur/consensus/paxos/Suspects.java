@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 public final class Suspects {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final long PATIENCE_NANOS_MIN = 100 * NANOS_PER_MILLI;
+    private static final long TIMEOUT_NANOS_MIN = 100 * NANOS_PER_MILLI;
     private static final long REPLY_NANOS_MAX = 500 * NANOS_PER_MILLI;
     private static final int PROBE_MILLIS = 200;
 
@@ -22,7 +22,7 @@ public final class Suspects {
     private static final int PROBATION_MILLIS = 5_000;
 
     /// The timeout for a reply, as a multiple of the average reply time.
-    private static final int REPLY_TIMES = 4;
+    private static final int TIMEOUT_FACTOR = 4;
 
     /// A new reply time enters the moving average with a weight of 1 divided by this number.
     private static final int SMOOTHING = 16;
@@ -31,7 +31,7 @@ public final class Suspects {
     private final Map<NodeId, Long> sinceNanos = new TreeMap<>();
     private final Map<NodeId, Long> probeNanos = new TreeMap<>();
     private final Map<NodeId, Long> probationNanos = new TreeMap<>();
-    private long replyNanos;
+    private long averageReplyNanos;
 
     /// Creates an empty set of suspects.
     ///
@@ -42,16 +42,16 @@ public final class Suspects {
 
     /// Adds the reply time of a command to the average.
     void answered(long nanos) {
-        replyNanos += (Math.min(nanos, REPLY_NANOS_MAX) - replyNanos) / SMOOTHING;
+        averageReplyNanos += (Math.min(nanos, REPLY_NANOS_MAX) - averageReplyNanos) / SMOOTHING;
     }
 
     /// Returns whether a node has been silent for too long since a command was sent to it.
     ///
     /// @param doublings the number of times that the timeout is doubled
     boolean isSilent(NodeId node, long sentNanos, int doublings, Now now) {
-        long patience = Math.max(PATIENCE_NANOS_MIN, REPLY_TIMES * replyNanos) << doublings;
-        return now.hasReached(sentNanos + patience)
-                && (now.hasReached(heardNanos.applyAsLong(node) + patience) || isOnProbation(node, now));
+        long timeoutNanos = Math.max(TIMEOUT_NANOS_MIN, TIMEOUT_FACTOR * averageReplyNanos) << doublings;
+        return now.hasReached(sentNanos + timeoutNanos)
+                && (now.hasReached(heardNanos.applyAsLong(node) + timeoutNanos) || isOnProbation(node, now));
     }
 
     void noteUnreachable(NodeId node, Now now) {

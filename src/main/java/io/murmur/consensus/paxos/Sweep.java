@@ -27,7 +27,7 @@ final class Sweep {
 
     /// If this replica is behind in more registers of a page than this, or in most of them, the sweep requests the
     /// values. Copying them then costs less than deciding each register again.
-    private static final int FEW = 8;
+    private static final int COPY_THRESHOLD = 8;
 
     private static final int ALL_RANGES = (1 << Ledger.RANGES) - 1;
     private static final WantedRows NO_ROWS = new WantedRows(null, 0);
@@ -51,26 +51,26 @@ final class Sweep {
     }
 
     /// The parts of a replica that a sweep uses.
-    record Parts(Site site, Acceptor acceptor, Proposer proposer, PaxosNode node) {}
+    record Parts(ReplicaContext context, Acceptor acceptor, Proposer proposer, PaxosNode node) {}
 
     final Purpose purpose;
 
-    private final Site site;
+    private final ReplicaContext context;
     private final Acceptor acceptor;
     private final Proposer proposer;
     private final PaxosNode node;
-    private final List<NodeId> left;
+    private final List<NodeId> survivors;
     private final int ranges;
 
     private Phase phase;
     private long era;
-    private Forgotten forgotten = Forgotten.NONE;
+    private PurgeHistory purgeHistory = PurgeHistory.NONE;
     private Key after;
     private @Nullable Survey survey;
     private @Nullable NodeId source;
     private boolean withValues;
     private long purgesBefore;
-    private int deciding;
+    private int pendingDecisions;
     private boolean hasChanged;
 
     /// The key after which to continue when the registers of this page are decided, or null after the last page.
@@ -78,15 +78,15 @@ final class Sweep {
 
     /// Creates a sweep.
     ///
-    /// @param left the replicas that a recovery reads from
+    /// @param survivors the replicas that a recovery reads from
     /// @param ranges a bit set of the key ranges to visit, which must not be empty
-    private Sweep(Parts parts, Purpose purpose, List<NodeId> left, int ranges) {
-        this.site = parts.site();
+    private Sweep(Parts parts, Purpose purpose, List<NodeId> survivors, int ranges) {
+        this.context = parts.context();
         this.acceptor = parts.acceptor();
         this.proposer = parts.proposer();
         this.node = parts.node();
         this.purpose = purpose;
-        this.left = left;
+        this.survivors = survivors;
         this.ranges = ranges;
         this.phase = purpose == Purpose.REPAIR ? Phase.PAGES : Phase.READ_ERA;
         this.after = Ledger.startOf(Integer.numberOfTrailingZeros(ranges));
@@ -98,8 +98,8 @@ final class Sweep {
         return new Sweep(parts, Purpose.FILL, List.of(), ALL_RANGES);
     }
 
-    static Sweep recover(Parts parts, List<NodeId> left) {
-        return new Sweep(parts, Purpose.RECOVER, left, ALL_RANGES);
+    static Sweep recover(Parts parts, List<NodeId> survivors) {
+        return new Sweep(parts, Purpose.RECOVER, survivors, ALL_RANGES);
     }
 
     static Sweep move(Parts parts) {
@@ -128,15 +128,15 @@ final class Sweep {
     }
 
     /// Returns the combined purge history of the replicas that have replied.
-    Forgotten forgotten() {
-        return forgotten;
+    PurgeHistory purgeHistory() {
+        return purgeHistory;
     }
 
     /// Ends the sweep, because it is complete or no longer needed. Rounds that are still running have no effect on
     /// it.
     void end() {
         phase = Phase.DONE;
-        node.endTurn(this);
+        node.releasePermit(this);
     }
 
     void take(NodeId from, PaxosMessage.Page page) {
@@ -154,30 +154,30 @@ final class Sweep {
     /// Processes the pages that have arrived, and requests the next pages.
     void proceed() {
         Survey current = survey;
-        if (current != null && isComplete(current) && site.step.hasRoom()) {
+        if (current != null && isComplete(current) && context.step.hasRoom()) {
             survey = null;
             use(current);
         }
-        if (survey != null || deciding > 0 || isDone()) {
+        if (survey != null || pendingDecisions > 0 || isDone()) {
             return;
         }
-        node.endTurn(this);
+        node.releasePermit(this);
         if (phase != Phase.PAGES) {
-            survey = new Survey(site, new PaxosMessage.Terms(era, 0, forgotten), NO_ROWS, List.of());
+            survey = new Survey(context, new PaxosMessage.Terms(era, 0, purgeHistory), NO_ROWS, List.of());
         } else if (next == null) {
             end();
-        } else if ((!site.isCopied() || site.step.mayCopy()) && node.takeTurn(this, site.step.now())) {
+        } else if ((!context.isBeingCopied() || context.step.mayCopy()) && node.tryAcquirePermit(this, context.step.now())) {
             after = next;
             purgesBefore = acceptor.purges();
-            var rows = new WantedRows(after, site.settings.pageRows());
-            long active = site.safeguards.has(Safeguard.NEW_ERA_BEFORE_FILL) ? era : 0;
-            survey = new Survey(site, new PaxosMessage.Terms(era, active, forgotten), rows, sourcesOfValues());
+            var rows = new WantedRows(after, context.settings.pageRows());
+            long active = context.safeguards.has(Safeguard.NEW_ERA_BEFORE_FILL) ? era : 0;
+            survey = new Survey(context, new PaxosMessage.Terms(era, active, purgeHistory), rows, sourcesOfValues());
         }
     }
 
     private List<NodeId> sourcesOfValues() {
         if (purpose == Purpose.RECOVER) {
-            return left;
+            return survivors;
         }
         return withValues && source != null ? List.of(source) : List.of();
     }
@@ -185,23 +185,23 @@ final class Sweep {
     /// Returns whether enough replicas have replied. A majority is sufficient, but the sweep briefly waits for the
     /// other reachable replicas, because their pages can prove that more values are chosen.
     private boolean isComplete(Survey current) {
-        if (!current.has(site.self)) {
+        if (!current.has(context.self)) {
             return false;
         } else if (purpose == Purpose.RECOVER) {
-            return left.stream().allMatch(current::has);
+            return survivors.stream().allMatch(current::has);
         }
         return current.hasMajority()
                 && (phase != Phase.PAGES
                         || current.isLate()
-                        || site.all().stream().allMatch(one -> current.has(one) || !site.isReachable(one)));
+                        || context.all().stream().allMatch(one -> current.has(one) || !context.isReachable(one)));
     }
 
     private void use(Survey current) {
-        source = site.replicas().voters().stream()
-                .filter(one -> !one.equals(site.self) && current.isVoter(one))
+        source = context.replicas().voters().stream()
+                .filter(one -> !one.equals(context.self) && current.isVoter(one))
                 .findFirst()
                 .orElse(null);
-        current.pages().forEach(page -> forgotten = forgotten.with(page.forgotten()));
+        current.pages().forEach(page -> purgeHistory = purgeHistory.with(page.purgeHistory()));
         switch (phase) {
             case READ_ERA -> {
                 era = 1
@@ -211,7 +211,7 @@ final class Sweep {
                                 .orElse(0);
                 // The lost disks may have known later eras, and their backups may be used in the next recovery. The
                 // wall time is later than those eras.
-                era = purpose == Purpose.RECOVER ? Math.max(era, site.step.now().wallMillis()) : era;
+                era = purpose == Purpose.RECOVER ? Math.max(era, context.step.now().wallMillis()) : era;
                 phase = Phase.RESERVE_ERA;
             }
             case RESERVE_ERA -> phase = Phase.PAGES;
@@ -221,10 +221,10 @@ final class Sweep {
     }
 
     private void usePage(Survey current) {
-        if (site.isCopied()) {
+        if (context.isBeingCopied()) {
             current.pages()
                     .forEach(page -> page.registers()
-                            .forEach(one -> site.step.copied((long) one.key().length()
+                            .forEach(one -> context.step.copied((long) one.key().length()
                                     + one.proposal().state().length())));
         }
         Invariant.check(purpose == Purpose.REPAIR || era > 0, "only a repair may read pages without a new era");
@@ -232,10 +232,10 @@ final class Sweep {
         long behind = registers.values().stream()
                 .filter(copies -> copies.latestAt(current::isVoter)
                         .ballot()
-                        .isAfter(copies.at(site.self).ballot()))
+                        .isAfter(copies.at(context.self).ballot()))
                 .count();
         boolean hadValues = withValues || purpose == Purpose.RECOVER;
-        withValues = behind > FEW || 2 * behind > registers.size();
+        withValues = behind > COPY_THRESHOLD || 2 * behind > registers.size();
         if (hadValues || !withValues) {
             next = behind(current.upTo());
             registers.forEach((key, copies) -> update(key, copies, current));
@@ -254,15 +254,15 @@ final class Sweep {
 
     private void update(Key key, Survey.Copies copies, Survey current) {
         Proposal latest = copies.latestAt(current::isVoter);
-        Proposal chosen = site.safeguards.has(Safeguard.COPY_ONLY_CHOSEN)
-                ? copies.agreedBy(Replicas.first(site.replicas().voters()))
+        Proposal chosen = context.safeguards.has(Safeguard.COPY_ONLY_CHOSEN)
+                ? copies.agreedBy(Replicas.first(context.replicas().voters()))
                 : latest;
-        Ballot own = copies.at(site.self).ballot();
+        Ballot own = copies.at(context.self).ballot();
         boolean isSettled = switch (purpose) {
-            case RECOVER -> replace(key, own, copies.latestAt(left::contains));
+            case RECOVER -> replace(key, own, copies.latestAt(survivors::contains));
             case FILL -> chosen != null && replace(key, own, chosen);
             case REPAIR -> !latest.ballot().isAfter(own) || !latest.ballot().isAfter(learn(key, chosen));
-            case MOVE -> chosen != null && isAtBothLists(key, chosen, copies, current);
+            case MOVE -> chosen != null && isAtBothMajorities(key, chosen, copies, current);
         };
         if (!isSettled) {
             decide(key, latest.ballot());
@@ -283,7 +283,7 @@ final class Sweep {
     /// @return the ballot that this replica holds afterwards
     private Ballot learn(Key key, @Nullable Proposal chosen) {
         Ballot own = acceptor.held(key).ballot();
-        boolean mayBePurged = acceptor.purges() != purgesBefore && site.safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
+        boolean mayBePurged = acceptor.purges() != purgesBefore && context.safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
         if (chosen == null || !chosen.ballot().isAfter(own) || !chosen.isComplete() || mayBePurged) {
             return own;
         }
@@ -292,30 +292,30 @@ final class Sweep {
     }
 
     /// Returns whether majorities of both the old and the new replicas hold the chosen value or a later one.
-    private boolean isAtBothLists(Key key, Proposal chosen, Survey.Copies copies, Survey current) {
-        Ballot shown = copies.at(site.self).ballot();
+    private boolean isAtBothMajorities(Key key, Proposal chosen, Survey.Copies copies, Survey current) {
+        Ballot shown = copies.at(context.self).ballot();
         Ballot own = chosen.ballot().isAfter(shown) ? learn(key, chosen) : shown;
-        return site.replicas()
+        return context.replicas()
                 .isMajority(one -> current.isVoter(one)
                         && !chosen.ballot()
                                 .isAfter(
-                                        one.equals(site.self)
+                                        one.equals(context.self)
                                                 ? own
                                                 : copies.at(one).ballot()));
     }
 
     private void copy(Key key, Proposal proposal) {
         hasChanged = true;
-        site.step.count(PaxosMeter.Event.REPAIR);
+        context.step.count(PaxosMeter.Event.REPAIR);
         acceptor.copy(key, proposal);
     }
 
     private void decide(Key key, Ballot seen) {
         hasChanged = true;
-        site.step.count(PaxosMeter.Event.REPAIR);
-        deciding++;
+        context.step.count(PaxosMeter.Event.REPAIR);
+        pendingDecisions++;
         proposer.rewrite(key, seen, chosen -> {
-            deciding--;
+            pendingDecisions--;
             if (chosen == null) {
                 next = after;
             } else if (!isDone() && !acceptor.isVoter()) {

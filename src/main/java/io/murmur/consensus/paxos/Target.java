@@ -27,7 +27,7 @@ record Target(Key key, Use use) {
     }
 
     static Target of(GroupOperation operation, int database, CommandTable table) {
-        if (isOfGroup(operation)) {
+        if (isGroupTask(operation)) {
             return new Target(HiddenKeys.KEYLESS, Use.READ);
         }
         Request command = innerOf(operation);
@@ -36,20 +36,20 @@ record Target(Key key, Use use) {
         }
         CommandFacts facts = table.find(command.at(0));
         facts = facts != null && table.isContainer(facts) ? table.findSubcommand(command) : facts;
-        List<Integer> places = facts == null ? List.of() : placesIn(command, facts);
-        if (facts == null || places.isEmpty()) {
+        List<Integer> keyIndexes = facts == null ? List.of() : keyIndexesIn(command, facts);
+        if (facts == null || keyIndexes.isEmpty()) {
             return new Target(HiddenKeys.KEYLESS, Use.EITHER);
         }
         boolean isPlain = operation instanceof GroupOperation.Command(var sent) && sent.size() == command.size();
         return new Target(
-                Key.in(database, command.at(places.getFirst())),
+                Key.in(database, command.at(keyIndexes.getFirst())),
                 facts.flags().contains("write")
                         ? Use.WRITE
                         : isPlain && facts.flags().contains("readonly") ? Use.READ : Use.EITHER);
     }
 
     /// Returns whether an operation concerns the whole group, and therefore runs as a [GroupTask].
-    static boolean isOfGroup(GroupOperation operation) {
+    static boolean isGroupTask(GroupOperation operation) {
         return operation instanceof GroupOperation.Walk
                 || (operation instanceof GroupOperation.Command(var command)
                         && (command.is(0, FenceListing.COMMAND) || command.is(0, LockCommands.RAISE_TOKEN)));
@@ -65,7 +65,7 @@ record Target(Key key, Use use) {
         return command;
     }
 
-    private static List<Integer> placesIn(Request command, CommandFacts facts) {
+    private static List<Integer> keyIndexesIn(Request command, CommandFacts facts) {
         try {
             return facts.accepts(command.size()) ? facts.keys().in(command) : List.of();
         } catch (CommandError _) {

@@ -15,24 +15,24 @@ import java.util.List;
 /// the token with their next prepare.
 final class TokenRaise implements GroupTask.Work {
 
-    private final Site site;
+    private final ReplicaContext context;
     private final GroupTask task;
     private final Survey survey;
 
-    TokenRaise(Site site, GroupTask task, long token) {
-        this.site = site;
+    TokenRaise(ReplicaContext context, GroupTask task, long token) {
+        this.context = context;
         this.task = task;
-        var terms = new PaxosMessage.Terms(0, 0, new Forgotten(List.of(), token));
-        this.survey = new Survey(site, terms, new WantedRows(null, 0), List.of());
+        var terms = new PaxosMessage.Terms(0, 0, new PurgeHistory(List.of(), token));
+        this.survey = new Survey(context, terms, new WantedRows(null, 0), List.of());
         task.survey = survey;
     }
 
     @Override
     public void proceed() {
-        List<NodeId> missing = site.safeguards.has(Safeguard.RAISE_AT_ALL_REPLICAS)
-                ? site.all().stream().filter(node -> !survey.has(node)).toList()
+        List<NodeId> missing = context.safeguards.has(Safeguard.RAISE_AT_ALL_REPLICAS)
+                ? context.all().stream().filter(node -> !survey.has(node)).toList()
                 : List.of();
-        if (survey.hasMajority() && missing.stream().noneMatch(site::isReachable)) {
+        if (survey.hasMajority() && missing.stream().noneMatch(context::isReachable)) {
             task.answer(missing.isEmpty() ? Replies.OK : Replies.NULL);
         }
     }

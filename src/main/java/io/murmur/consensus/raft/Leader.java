@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Leader implements Role {
 
     /// The most times that the resend interval is doubled.
-    private static final int RESENT_MAX = 10;
+    private static final int BACKOFF_STEPS_MAX = 10;
 
     /// The leader's view of one follower.
     static final class Progress {
@@ -31,11 +31,11 @@ final class Leader implements Role {
         /// The index of the next entry to send to the follower. Raft calls it `nextIndex`.
         long next;
         /// The last confirmation round that was sent to the follower.
-        long asked;
+        long sentRound;
         /// The last confirmation round that the follower has acknowledged.
         long round;
         /// The highest commit index that the follower has reported back.
-        long told;
+        long knownCommit;
         /// The time at which unacknowledged messages are resent.
         long resendNanos;
         /// The lowest index from which entries were sent to the follower in this term.
@@ -45,10 +45,10 @@ final class Leader implements Role {
         /// The time from which that entry counts as lost, and is resent.
         private long missedNanos;
         /// The number of consecutive resends without a reply.
-        private int resent;
-        /// Whether sending to the follower is paused until `restNanos`.
-        boolean isResting;
-        private long restNanos;
+        private int resendCount;
+        /// Whether sending to the follower is paused until `pauseEndNanos`.
+        boolean isPaused;
+        private long pauseEndNanos;
 
         private Progress(NodeId node, long next) {
             this.node = node;
@@ -58,7 +58,7 @@ final class Leader implements Role {
 
         /// Returns whether an entry that the follower reports as missing may still be in flight, overtaken by a later
         /// message. The leader need not resend such an entry yet.
-        boolean isOnItsWay(long index, RaftSettings settings, RaftStep step) {
+        boolean mayBeInFlight(long index, RaftSettings settings, RaftStep step) {
             if (index < sentFrom) {
                 sentFrom = index;
                 return false;
@@ -72,29 +72,29 @@ final class Leader implements Role {
 
         /// Restarts the resend timer. The interval doubles with each unanswered resend, because the follower may be
         /// busy with the earlier messages, and more would slow it down further.
-        void await(RaftSettings settings, RaftStep step) {
-            int millis = Math.min(settings.resendMillis() << resent, settings.patienceMillis());
+        void restartResendTimer(RaftSettings settings, RaftStep step) {
+            int millis = Math.min(settings.resendMillis() << resendCount, settings.electionTimeoutMillis());
             resendNanos = step.now().nanosAfterMillis(millis);
         }
 
-        void unheard() {
-            resent = Math.min(resent + 1, RESENT_MAX);
+        void backOff() {
+            resendCount = Math.min(resendCount + 1, BACKOFF_STEPS_MAX);
         }
 
-        void heard(RaftSettings settings, RaftStep step) {
-            resent = 0;
-            await(settings, step);
+        void noteReply(RaftSettings settings, RaftStep step) {
+            resendCount = 0;
+            restartResendTimer(settings, step);
         }
 
-        void rest(long untilNanos) {
-            isResting = true;
-            restNanos = untilNanos;
+        void pauseUntil(long untilNanos) {
+            isPaused = true;
+            pauseEndNanos = untilNanos;
         }
 
         /// Returns whether the leader may send to the follower: it is reachable, and sending is not paused.
-        boolean isAwake(RaftStep step) {
-            isResting &= !step.now().hasReached(restNanos);
-            return !isResting && step.isReachable(node);
+        boolean maySend(RaftStep step) {
+            isPaused &= !step.now().hasReached(pauseEndNanos);
+            return !isPaused && step.isReachable(node);
         }
     }
 
@@ -124,23 +124,23 @@ final class Leader implements Role {
         this.replicas = replicas;
         this.handOverNanos = handOverNanos;
         this.firstIndex = firstIndex;
-        begin(replicas, firstIndex);
+        beginEpoch(replicas, firstIndex);
     }
 
     /// Starts a new epoch, in which earlier acknowledgements no longer count.
     ///
     /// @param index the index of the next entry that the leader appends
-    void begin(Replicas next, long index) {
+    void beginEpoch(Replicas next, long index) {
         List<Progress> all = new ArrayList<>();
         for (NodeId node : next.all()) {
             if (!node.equals(self)) {
-                Progress one = Objects.requireNonNullElseGet(follower(node), () -> new Progress(node, index));
+                Progress progress = Objects.requireNonNullElseGet(follower(node), () -> new Progress(node, index));
                 // Resend unacknowledged entries. A follower that entered this epoch first has dropped those in
                 // flight.
-                one.next = one.matched == 0 ? one.next : one.matched + 1;
-                one.held = 0;
-                one.round = 0;
-                all.add(one);
+                progress.next = progress.matched == 0 ? progress.next : progress.matched + 1;
+                progress.held = 0;
+                progress.round = 0;
+                all.add(progress);
             }
         }
         followers = all.toArray(Progress[]::new);
@@ -175,7 +175,7 @@ final class Leader implements Role {
         return held;
     }
 
-    long askRound() {
+    long startRound() {
         return ++round;
     }
 
@@ -214,6 +214,6 @@ final class Leader implements Role {
     /// Returns whether a follower has yet to acknowledge the last entry, the last confirmation round or the commit
     /// index.
     boolean isBehind(Progress follower, long lastIndex, long commitIndex) {
-        return follower.held < lastIndex || follower.round < round || follower.told < commitIndex;
+        return follower.held < lastIndex || follower.round < round || follower.knownCommit < commitIndex;
     }
 }

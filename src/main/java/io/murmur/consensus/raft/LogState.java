@@ -32,7 +32,7 @@ public final class LogState {
     ///
     /// @param index the index of the last entry that the checkpoint includes, or 0 if there is none
     /// @param indexTerm the term of that entry
-    public static LogState behindCheckpoint(
+    public static LogState afterCheckpoint(
             RaftRecord.Ballot ballot, long index, long indexTerm, Membership membership, Safeguards safeguards) {
         LogState state = new LogState(membership, safeguards);
         state.apply(ballot);
@@ -66,9 +66,9 @@ public final class LogState {
                     membership = new Membership(false, count, membership.earlyTerm());
                 }
             }
-            case RaftRecord.EarlySnapshot(var early) ->
+            case RaftRecord.EarlySnapshot(var earlyTerm) ->
                 membership = new Membership(
-                        membership.isMember(), membership.suspensions(), Math.max(early, membership.earlyTerm()));
+                        membership.isMember(), membership.suspensions(), Math.max(earlyTerm, membership.earlyTerm()));
             case RaftRecord.Reinstated(var suspensions) -> {
                 if (suspensions >= membership.suspensions()) {
                     membership = membership.regained();
@@ -85,7 +85,7 @@ public final class LogState {
     private void put(LogEntry entry) {
         long from = Math.max(entry.index(), entries.baseIndex() + 1);
         if (from <= entries.lastIndex()) {
-            entries.cutFrom(from);
+            entries.truncateFrom(from);
         }
         isReplaced = entry.term() < entries.lastTerm() || (isReplaced && entry.index() > entries.lastIndex() + 1);
         boolean isNew = entry.index() == from && !(isReplaced && safeguards.has(Safeguard.REPLAY_NO_OLDER_TERM));

@@ -26,7 +26,7 @@ public final class RaftFormat {
 
     // Record types: the first byte of each record.
     private static final int BALLOT = 1;
-    private static final int OPEN_BALLOT = 2;
+    private static final int BALLOT_WITHOUT_VOTE = 2;
     private static final int ENTRIES = 3;
     private static final int SNAPSHOT_INSTALLED = 4;
     private static final int SUSPENDED = 5;
@@ -104,7 +104,7 @@ public final class RaftFormat {
     public static void write(RaftRecord record, BytesWriter out) {
         switch (record) {
             case RaftRecord.Ballot(var term, var vote) -> {
-                out.u8(vote == null ? OPEN_BALLOT : BALLOT).varint(term);
+                out.u8(vote == null ? BALLOT_WITHOUT_VOTE : BALLOT).varint(term);
                 if (vote != null) {
                     out.i64(vote.bits());
                 }
@@ -125,7 +125,7 @@ public final class RaftFormat {
         int kind = in.u8();
         return switch (kind) {
             case BALLOT -> new RaftRecord.Ballot(in.varint(), new NodeId(in.i64()));
-            case OPEN_BALLOT -> new RaftRecord.Ballot(in.varint(), null);
+            case BALLOT_WITHOUT_VOTE -> new RaftRecord.Ballot(in.varint(), null);
             case ENTRIES -> new RaftRecord.Entries(readEntries(in.varint(), in));
             case SNAPSHOT_INSTALLED -> new RaftRecord.SnapshotInstalled(in.varint(), in.varint(), in.varint());
             case SUSPENDED -> new RaftRecord.Suspended(in.varint());

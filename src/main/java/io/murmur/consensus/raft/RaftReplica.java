@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | transition | happens when |
 /// |---|---|
-/// | [#becomeCandidate], for a pre-vote | a leader is needed ([#want]) and none responds |
+/// | [#becomeCandidate], for a pre-vote | a leader is needed ([#requireLeader]) and none responds |
 /// | [#becomeCandidate], in a new term | a majority has granted the pre-vote, or the leader hands over |
 /// | [#becomeLeader] | a majority has voted for this replica |
 /// | [#becomeFollower] | it learns of a leader or a higher term, its election times out, or the replicas change |
@@ -47,11 +47,11 @@ public final class RaftReplica {
 
     /// The most full-sized messages that may be in flight to a follower. It also limits the number of buffered
     /// messages from later epochs.
-    private static final long UNANSWERED_MESSAGES = 16;
+    private static final long IN_FLIGHT_MESSAGES_MAX = 16;
 
     /// The divisor for the amount of log that a follower keeps for lagging replicas, relative to a leader. A follower
     /// keeps some because it may become the next leader.
-    private static final int FOLLOWER_PART = 8;
+    private static final int FOLLOWER_LAG_DIVISOR = 8;
 
     private final NodeId self;
 
@@ -62,9 +62,9 @@ public final class RaftReplica {
     private final SyncMarks disk;
     /// Buffered messages from epochs that this replica has not reached yet. Nodes adopt an epoch within milliseconds
     /// of each other, and a message that was dropped in that time would be resent much later.
-    private final List<Early> early = new ArrayList<>();
+    private final List<FutureMessage> futureMessages = new ArrayList<>();
 
-    private record Early(NodeId from, RaftMessage message) {}
+    private record FutureMessage(NodeId from, RaftMessage message) {}
 
     private Role role = new Role.Follower();
     private Replicas replicas;
@@ -75,7 +75,7 @@ public final class RaftReplica {
     private long caughtUpEpoch;
 
     /// The nodes whose disks survived according to the last recovery, or empty if there has been no recovery.
-    private Set<NodeId> named = Collections.emptySet();
+    private Set<NodeId> survivors = Collections.emptySet();
 
     /// Whether that recovery allows this replica to vote and lead although it is suspended. It is reset when the
     /// suspension ends.
@@ -88,7 +88,7 @@ public final class RaftReplica {
     /// @param random randomizes election timeouts, so that one of several candidates retries first
     public RaftReplica(NodeId self, Replicas replicas, LogState state, RaftSettings settings, RandomGenerator random) {
         this.self = self;
-        this.replicas = counting(replicas, settings);
+        this.replicas = effectiveReplicas(replicas, settings);
         this.state = state;
         this.entries = state.entries();
         this.settings = settings;
@@ -102,7 +102,7 @@ public final class RaftReplica {
 
     /// Returns the replicas whose majorities count. These are the given ones, unless a test disables the joint stage
     /// of a move.
-    private static Replicas counting(Replicas replicas, RaftSettings settings) {
+    private static Replicas effectiveReplicas(Replicas replicas, RaftSettings settings) {
         return settings.safeguards().has(Safeguard.ASK_BOTH_LISTS)
                 ? replicas
                 : new Replicas(replicas.epoch(), replicas.voters(), replicas.joining(), null, false);
@@ -139,7 +139,7 @@ public final class RaftReplica {
     }
 
     /// Returns whether this replica is still being copied to this node, and does not count towards any majority yet.
-    public boolean isCopied() {
+    public boolean isBeingCopied() {
         return self.equals(replicas.joining()) && !replicas.isJoint();
     }
 
@@ -259,7 +259,7 @@ public final class RaftReplica {
     ///
     /// @return the number of the round. The leader is confirmed when [#confirmedRound] reaches it
     public long confirm() {
-        return ((Leader) role).askRound();
+        return ((Leader) role).startRound();
     }
 
     /// Sends the followers all new entries and any new confirmation round. The owner calls it once at the end of each
@@ -267,8 +267,8 @@ public final class RaftReplica {
     public void flush(RaftStep step) {
         if (role instanceof Leader leading) {
             for (Leader.Progress follower : leading.followers) {
-                if ((mayGetMore(follower) || follower.asked < leading.round) && follower.isAwake(step)) {
-                    send(leading, follower, step);
+                if ((maySendEntries(follower) || follower.sentRound < leading.round) && follower.maySend(step)) {
+                    sendAppend(leading, follower, step);
                 }
             }
         }
@@ -276,11 +276,11 @@ public final class RaftReplica {
 
     /// Returns whether there are entries for a follower, and the limits on entries in flight allow sending them.
     /// Without these limits, the messages to a slow follower would fill the memory.
-    private boolean mayGetMore(Leader.Progress follower) {
+    private boolean maySendEntries(Leader.Progress follower) {
         return follower.next <= entries.lastIndex()
-                && follower.next - follower.matched <= settings.unansweredMax()
+                && follower.next - follower.matched <= settings.inFlightEntriesMax()
                 && entries.bytesBetween(follower.matched, follower.next)
-                        <= UNANSWERED_MESSAGES * settings.appendBytesMax();
+                        <= IN_FLIGHT_MESSAGES_MAX * settings.appendBytesMax();
     }
 
     /// Starts a recovery from the loss of a majority. Too few replicas have intact disks to elect a leader, so an
@@ -291,31 +291,31 @@ public final class RaftReplica {
     /// stored on a lost disk no longer matter: a candidate that relied on them is gone, and does not return with its
     /// old disk.
     public void recover(Set<NodeId> remaining) {
-        named = new TreeSet<>(remaining);
+        survivors = new TreeSet<>(remaining);
         isRecovering = !state.isMember();
     }
 
     /// Records a recovery that has already filled this node. Other replicas may still be filling, and their votes
     /// count only together with the votes of all of `remaining`.
     public void recovered(Set<NodeId> remaining) {
-        named = new TreeSet<>(remaining);
+        survivors = new TreeSet<>(remaining);
         isRecovering = false;
     }
 
     /// Returns the voters whose disks survived the last recovery. If none survived, returns all voters, which then
     /// start with an empty log.
-    private List<NodeId> left() {
-        List<NodeId> left = replicas.voters().stream().filter(named::contains).toList();
-        return left.isEmpty() ? replicas.voters() : left;
+    private List<NodeId> survivingVoters() {
+        List<NodeId> survivingVoters = replicas.voters().stream().filter(survivors::contains).toList();
+        return survivingVoters.isEmpty() ? replicas.voters() : survivingVoters;
     }
 
     /// Adopts the replicas from a new partition map. This replica must still be one of them.
     public void follow(Replicas next, RaftStep step) {
         boolean isNewEpoch = next.epoch() != replicas.epoch();
-        replicas = counting(next, settings);
+        replicas = effectiveReplicas(next, settings);
         if (role instanceof Leader leading && next.voters().contains(self)) {
             if (isNewEpoch) {
-                leading.begin(replicas, entries.lastIndex() + 1);
+                leading.beginEpoch(replicas, entries.lastIndex() + 1);
                 append(Value.EMPTY, step);
             }
             leading.handOverNanos = step.now().nanos();
@@ -323,12 +323,12 @@ public final class RaftReplica {
             if (following.leader != null && !next.voters().contains(following.leader)) {
                 becomeFollower(null, step);
             }
-            following.confirmed = 0;
+            following.confirmedRound = 0;
         } else if (isNewEpoch) {
             becomeFollower(null, step);
         }
-        List<Early> kept = List.copyOf(early);
-        early.clear();
+        List<FutureMessage> kept = List.copyOf(futureMessages);
+        futureMessages.clear();
         kept.forEach(one -> receive(one.from(), one.message(), step));
     }
 
@@ -338,52 +338,52 @@ public final class RaftReplica {
         if (role instanceof Leader leading && commitIndex >= leading.epochIndex) {
             caughtUpEpoch = replicas.epoch();
         } else if (caughtUpEpoch != replicas.epoch()) {
-            want(false, step);
+            requireLeader(false, step);
             sendToAll(new RaftMessage.AskCaughtUp(state.term()), step);
         }
         return caughtUpEpoch == replicas.epoch();
     }
 
-    private void askedIfCaughtUp(NodeId from, RaftStep step) {
+    private void handleAskCaughtUp(NodeId from, RaftStep step) {
         if (!(role instanceof Leader leading)) {
-            want(false, step);
+            requireLeader(false, step);
             return;
         }
         Leader.Progress follower = leading.follower(from);
         boolean isCommitted = commitIndex >= leading.epochIndex;
         if (!settings.safeguards().has(Safeguard.COMMIT_WHILE_MOVING)
                 || (follower != null && follower.held >= leading.epochIndex && isCommitted)) {
-            tell(step, from, new RaftMessage.CaughtUp(state.term()));
-        } else if (follower != null && follower.isAwake(step)) {
-            send(leading, follower, step);
+            sendTo(step, from, new RaftMessage.CaughtUp(state.term()));
+        } else if (follower != null && follower.maySend(step)) {
+            sendAppend(leading, follower, step);
         }
     }
 
     /// Sends a message, marked with the current epoch unless that is the first.
-    private void tell(RaftStep step, NodeId to, RaftMessage message) {
+    private void sendTo(RaftStep step, NodeId to, RaftMessage message) {
         step.send(to, replicas.epoch() == 1 ? message : new RaftMessage.InEpoch(replicas.epoch(), message));
     }
 
     private void sendToAll(RaftMessage message, RaftStep step) {
         for (NodeId node : replicas.all()) {
             if (!node.equals(self)) {
-                tell(step, node, message);
+                sendTo(step, node, message);
             }
         }
     }
 
     private boolean mayLead() {
-        return (state.isMember() || (isRecovering && left().contains(self))) && !self.equals(replicas.joining());
+        return (state.isMember() || (isRecovering && survivingVoters().contains(self))) && !self.equals(replicas.joining());
     }
 
     /// Makes sure that the group gets a working leader. Starts a pre-vote if this replica may lead and knows no
     /// responsive leader.
     ///
     /// @param isUnanswered whether the known leader has left requests unanswered. This replica then probes the leader
-    public void want(boolean isUnanswered, RaftStep step) {
+    public void requireLeader(boolean isUnanswered, RaftStep step) {
         // Do not campaign while a vote waits for its sync. A candidate would never send that vote.
         if (role instanceof Role.Follower following && mayLead() && following.candidate == null) {
-            if (!answers(following, step)) {
+            if (!isLeaderResponsive(following, step)) {
                 becomeCandidate(true, step);
             } else if (isUnanswered) {
                 probe(following, step);
@@ -394,10 +394,10 @@ public final class RaftReplica {
     /// Asks the leader for the entries that this replica has missed. It does so with a pre-vote, to which a leader
     /// replies with its entries.
     ///
-    /// @param mayStand whether this replica may campaign if there is no leader
-    public void seekLeader(boolean mayStand, RaftStep step) {
+    /// @param mayCampaign whether this replica may campaign if there is no leader
+    public void seekLeader(boolean mayCampaign, RaftStep step) {
         if (role instanceof Role.Follower following && following.candidate == null && !needsSnapshot()) {
-            if (mayStand && mayLead() && !answers(following, step)) {
+            if (mayCampaign && mayLead() && !isLeaderResponsive(following, step)) {
                 becomeCandidate(true, step);
             } else {
                 askForVotes(true, step);
@@ -417,14 +417,14 @@ public final class RaftReplica {
         disk.synced(mark);
         switch (role) {
             case Role.Follower following -> {
-                answerCandidate(following, step);
-                answerLeader(following, step);
+                sendVote(following, step);
+                acknowledge(following, step);
             }
-            case Role.Candidate campaign -> count(campaign, step);
+            case Role.Candidate campaign -> countVotes(campaign, step);
             case Leader leading -> {
                 commit(leading);
                 if (!leading.probes.isEmpty() && disk.isBallotSynced()) {
-                    leading.probes.forEach(node -> remind(leading, node, step));
+                    leading.probes.forEach(node -> announceLeadership(leading, node, step));
                     leading.probes.clear();
                 }
             }
@@ -439,7 +439,7 @@ public final class RaftReplica {
             entries.compact(index, leading.heldByAll(), settings.lagBytesMax());
         } else {
             long held = role instanceof Role.Follower following ? following.heldByAll : 0;
-            entries.compact(index, held, settings.lagBytesMax() / FOLLOWER_PART);
+            entries.compact(index, held, settings.lagBytesMax() / FOLLOWER_LAG_DIVISOR);
         }
     }
 
@@ -448,7 +448,7 @@ public final class RaftReplica {
     ///
     /// @return whether the leader may send the snapshot immediately. If false, the leader must first make sure that a
     ///     vote which this replica may have forgotten is harmless
-    public boolean asksForSnapshot(RaftStep step) {
+    public boolean prepareSnapshotRequest(RaftStep step) {
 
         if (isRecovering && membership().earlyTerm() < state.term()) {
             write(new RaftRecord.EarlySnapshot(state.term()), step);
@@ -474,16 +474,16 @@ public final class RaftReplica {
             following.isLeftBehind = false;
             // During a recovery, a snapshot can end before this replica's previous checkpoint.
             following.matched = replacesLog ? index : Math.max(following.matched, index);
-            following.owesAnswer = true;
+            following.owesAcknowledgement = true;
         }
     }
 
     /// Pauses sending entries to a follower, which needs none while it fetches a snapshot.
-    public void rest(NodeId follower, RaftStep step) {
+    public void pauseReplication(NodeId follower, RaftStep step) {
         if (role instanceof Leader leading) {
             Leader.Progress one = leading.follower(follower);
             if (one != null) {
-                one.rest(step.now().nanosAfterMillis(settings.patienceMillis()));
+                one.pauseUntil(step.now().nanosAfterMillis(settings.electionTimeoutMillis()));
             }
         }
     }
@@ -521,12 +521,12 @@ public final class RaftReplica {
 
     private void resendUnacknowledged(Leader leading, RaftStep step) {
         for (Leader.Progress follower : leading.followers) {
-            if (follower.isAwake(step)
+            if (follower.maySend(step)
                     && leading.isBehind(follower, entries.lastIndex(), commitIndex)
                     && step.now().hasReached(follower.resendNanos)) {
                 follower.next = Math.min(follower.next, follower.matched + 1);
-                follower.unheard();
-                send(leading, follower, step);
+                follower.backOff();
+                sendAppend(leading, follower, step);
             }
         }
     }
@@ -534,10 +534,10 @@ public final class RaftReplica {
     /// Sends a pre-vote once in each election timeout while this replica is a learner that knows no leader. A learner
     /// needs a leader from which to fetch its snapshot.
     private void searchLeaderAsLearner(Role.Follower following, RaftStep step) {
-        boolean hasAsked = following.askedNanos != Role.Follower.NEVER
-                && step.now().nanos() - following.askedNanos < settings.patienceNanos();
+        boolean hasAsked = following.leaderSearchNanos != Role.Follower.NEVER
+                && step.now().nanos() - following.leaderSearchNanos < settings.electionTimeoutNanos();
         if (!state.isMember() && following.leader == null && !hasAsked) {
-            following.askedNanos = step.now().nanos();
+            following.leaderSearchNanos = step.now().nanos();
             if (mayLead()) {
                 becomeCandidate(true, step);
             } else {
@@ -565,9 +565,9 @@ public final class RaftReplica {
                 && commitIndex >= leading.firstIndex
                 && first.matched == entries.lastIndex()
                 && step.now().hasReached(leading.handOverNanos)) {
-            leading.handOverNanos = step.now().nanosAfterMillis(settings.patienceMillis());
+            leading.handOverNanos = step.now().nanosAfterMillis(settings.electionTimeoutMillis());
             leading.pausedUntilNanos = step.now().nanosAfterMillis(settings.resendMillis() / 2);
-            tell(step, first.node, new RaftMessage.TakeOver(state.term()));
+            sendTo(step, first.node, new RaftMessage.TakeOver(state.term()));
         }
     }
 
@@ -589,8 +589,8 @@ public final class RaftReplica {
         if (!isOtherEpoch && replicas.has(from)) {
             adoptHigherTerm(message, step);
             dispatch(from, message, epoch, step);
-        } else if (isOtherEpoch && epoch > replicas.epoch() && early.size() < UNANSWERED_MESSAGES) {
-            early.add(new Early(from, sent));
+        } else if (isOtherEpoch && epoch > replicas.epoch() && futureMessages.size() < IN_FLIGHT_MESSAGES_MAX) {
+            futureMessages.add(new FutureMessage(from, sent));
         }
     }
 
@@ -605,12 +605,12 @@ public final class RaftReplica {
     private void dispatch(NodeId from, RaftMessage message, long epoch, RaftStep step) {
         switch (message) {
             case RaftMessage.Append append -> handleAppend(from, append, step);
-            case RaftMessage.Appended answer -> appended(from, answer, step);
-            case RaftMessage.AskVote ask -> asked(from, ask, step);
-            case RaftMessage.Vote vote -> voted(from, vote, step);
-            case RaftMessage.Compacted compacted -> compareBase(from, compacted, step);
-            case RaftMessage.Acknowledged acknowledged -> compareAcknowledged(acknowledged);
-            case RaftMessage.AskCaughtUp _ -> askedIfCaughtUp(from, step);
+            case RaftMessage.Appended reply -> handleAppended(from, reply, step);
+            case RaftMessage.AskVote ask -> handleAskVote(from, ask, step);
+            case RaftMessage.Vote vote -> handleVote(from, vote, step);
+            case RaftMessage.Compacted compacted -> handleCompacted(from, compacted, step);
+            case RaftMessage.Acknowledged acknowledged -> handleAcknowledged(acknowledged);
+            case RaftMessage.AskCaughtUp _ -> handleAskCaughtUp(from, step);
             case RaftMessage.CaughtUp _ -> caughtUpEpoch = epoch;
             case RaftMessage.Probe(var term) -> handleProbe(from, term, step);
             case RaftMessage.TakeOver(var term) -> handleTakeOver(term, step);
@@ -667,16 +667,16 @@ public final class RaftReplica {
 
     private void becomeCandidate(boolean isPreVote, RaftStep step) {
         // A failed pre-vote is harmless, so retry it soon. The others may notice the leader's failure a moment later.
-        long patience = isPreVote ? settings.resendNanos() : settings.patienceNanos();
+        long timeoutNanos = isPreVote ? settings.resendNanos() : settings.electionTimeoutNanos();
         Role.Candidate campaign =
-                new Role.Candidate(isPreVote, step.now().nanos() + patience + random.nextLong(patience));
+                new Role.Candidate(isPreVote, step.now().nanos() + timeoutNanos + random.nextLong(timeoutNanos));
         role = campaign;
         if (!isPreVote) {
             write(new RaftRecord.Ballot(state.term() + 1, self), step);
         }
         step.roleChanged(isPreVote ? RaftRole.PRE_CANDIDATE : RaftRole.CANDIDATE, state.term());
         askForVotes(isPreVote, step);
-        count(campaign, step);
+        countVotes(campaign, step);
     }
 
     private void becomeLeader(RaftStep step) {
@@ -684,7 +684,7 @@ public final class RaftReplica {
             write(new RaftRecord.Reinstated(membership().suspensions()), step);
         }
         role = new Leader(
-                self, replicas, entries.lastIndex() + 1, step.now().nanosAfterMillis(settings.patienceMillis()));
+                self, replicas, entries.lastIndex() + 1, step.now().nanosAfterMillis(settings.electionTimeoutMillis()));
         step.roleChanged(RaftRole.LEADER, state.term());
         append(Value.EMPTY, step);
         flush(step);
@@ -694,18 +694,18 @@ public final class RaftReplica {
 
     /// Returns whether a follower's leader is responsive: it is reachable, and it has not let a probe time out,
     /// unless it is known to be busy.
-    private boolean answers(Role.Follower following, RaftStep step) {
+    private boolean isLeaderResponsive(Role.Follower following, RaftStep step) {
         return following.leader != null
                 && step.isReachable(following.leader)
                 && (following.probedNanos == Role.Follower.NEVER
                         || step.isBusy(following.leader)
-                        || !step.now().hasReached(following.probedNanos + settings.patienceNanos()));
+                        || !step.now().hasReached(following.probedNanos + settings.electionTimeoutNanos()));
     }
 
     private void probe(Role.Follower following, RaftStep step) {
         if (following.leader != null && following.probedNanos == Role.Follower.NEVER) {
             following.probedNanos = step.now().nanos();
-            tell(step, following.leader, new RaftMessage.Probe(state.term()));
+            sendTo(step, following.leader, new RaftMessage.Probe(state.term()));
         }
     }
 
@@ -716,20 +716,20 @@ public final class RaftReplica {
         sendToAll(new RaftMessage.AskVote(term, entries.lastIndex(), entries.lastTerm(), isPreVote), step);
     }
 
-    private void asked(NodeId from, RaftMessage.AskVote ask, RaftStep step) {
-        boolean hasAll = ask.lastTerm() > entries.lastTerm()
+    private void handleAskVote(NodeId from, RaftMessage.AskVote ask, RaftStep step) {
+        boolean isLogUpToDate = ask.lastTerm() > entries.lastTerm()
                 || (ask.lastTerm() == entries.lastTerm() && ask.lastIndex() >= entries.lastIndex());
-        boolean remembers = state.isMember()
-                || (isRecovering && left().contains(from))
+        boolean hasVotingRight = state.isMember()
+                || (isRecovering && survivingVoters().contains(from))
                 || !settings.safeguards().has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
-        boolean mayVote = remembers && hasAll;
+        boolean mayVote = hasVotingRight && isLogUpToDate;
         if (ask.isPreVote()) {
-            replyToPreVote(from, ask, mayVote, hasAll, step);
+            replyToPreVote(from, ask, mayVote, isLogUpToDate, step);
         } else if (ask.term() < state.term()) {
-            tell(step, from, new RaftMessage.Vote(state.term(), false, false));
+            sendTo(step, from, new RaftMessage.Vote(state.term(), false, false));
         } else if (mayVote && role instanceof Role.Follower following) {
             grantVote(from, following, step);
-        } else if (role instanceof Role.Candidate own && !own.isPreVote && !(hasAll && goesFirst(from, ask))) {
+        } else if (role instanceof Role.Candidate own && !own.isPreVote && !(isLogUpToDate && goesFirst(from, ask))) {
             // Split vote: both have voted for themselves. One restarts immediately, so that they need not wait for a
             // timeout.
             becomeCandidate(true, step);
@@ -737,13 +737,13 @@ public final class RaftReplica {
     }
 
     /// Grants a pre-vote if this replica could vote for the candidate and has no working leader.
-    private void replyToPreVote(NodeId from, RaftMessage.AskVote ask, boolean mayVote, boolean hasAll, RaftStep step) {
+    private void replyToPreVote(NodeId from, RaftMessage.AskVote ask, boolean mayVote, boolean isLogUpToDate, RaftStep step) {
         boolean hasLeader = hasLeader(from, step);
         boolean isGranted = !hasLeader && mayVote && ask.term() > state.term();
         long term = isGranted ? ask.term() : state.term();
-        tell(step, from, new RaftMessage.Vote(term, isGranted, true, isProvisional()));
-        if (!hasLeader && !hasAll) {
-            standInJointStage(step);
+        sendTo(step, from, new RaftMessage.Vote(term, isGranted, true, isProvisional()));
+        if (!hasLeader && !isLogUpToDate) {
+            campaignInJointStage(step);
         }
     }
 
@@ -754,13 +754,13 @@ public final class RaftReplica {
         }
         if (candidate.equals(state.vote())) {
             following.candidate = candidate;
-            answerCandidate(following, step);
+            sendVote(following, step);
         }
     }
 
     /// Starts a pre-vote if this replica is joining the group and its vote already counts. A joining replica normally
     /// leaves leading to the others. But if its log is newer than theirs, none of them may be able to win.
-    private void standInJointStage(RaftStep step) {
+    private void campaignInJointStage(RaftStep step) {
         if (replicas.isJoint()
                 && self.equals(replicas.joining())
                 && state.isMember()
@@ -783,7 +783,7 @@ public final class RaftReplica {
     private boolean hasLeader(NodeId candidate, RaftStep step) {
         return switch (role) {
             case Leader leading -> {
-                remind(leading, candidate, step);
+                announceLeadership(leading, candidate, step);
                 yield true;
             }
             case Role.Follower following -> {
@@ -791,28 +791,28 @@ public final class RaftReplica {
                     // The known leader has stepped down, or it would not ask for a vote.
                     following.leader = null;
                 }
-                boolean answers = answers(following, step);
-                if (answers) {
+                boolean isLeaderResponsive = isLeaderResponsive(following, step);
+                if (isLeaderResponsive) {
                     // The candidate may be right about the leader. If the probe times out, the next pre-vote
                     // succeeds.
                     probe(following, step);
                 }
-                yield answers;
+                yield isLeaderResponsive;
             }
             case Role.Candidate _ -> false;
         };
     }
 
     /// Sends a granted vote to its candidate, once the vote is on disk.
-    private void answerCandidate(Role.Follower following, RaftStep step) {
+    private void sendVote(Role.Follower following, RaftStep step) {
         if (following.candidate != null
                 && (disk.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
-            tell(step, following.candidate, new RaftMessage.Vote(state.term(), true, false, isProvisional()));
+            sendTo(step, following.candidate, new RaftMessage.Vote(state.term(), true, false, isProvisional()));
             following.candidate = null;
         }
     }
 
-    private void voted(NodeId from, RaftMessage.Vote vote, RaftStep step) {
+    private void handleVote(NodeId from, RaftMessage.Vote vote, RaftStep step) {
         if (role instanceof Role.Candidate campaign
                 && vote.isGranted()
                 && vote.isPreVote() == campaign.isPreVote
@@ -821,15 +821,15 @@ public final class RaftReplica {
             if (vote.isProvisional() && settings.safeguards().has(Safeguard.PROVISIONAL_VOTE_NEEDS_ALL)) {
                 campaign.provisional.add(from);
             }
-            count(campaign, step);
+            countVotes(campaign, step);
         }
     }
 
     /// Counts a candidate's votes. With enough of them, a pre-vote leads to an election, and an election to
     /// leadership.
-    private void count(Role.Candidate campaign, RaftStep step) {
-        boolean hasOwn = campaign.isPreVote || disk.isBallotSynced();
-        if (!replicas.isMajority(node -> node.equals(self) ? hasOwn : campaign.votes.contains(node))
+    private void countVotes(Role.Candidate campaign, RaftStep step) {
+        boolean hasOwnVote = campaign.isPreVote || disk.isBallotSynced();
+        if (!replicas.isMajority(node -> node.equals(self) ? hasOwnVote : campaign.votes.contains(node))
                 || lacksVotes(campaign)) {
             return;
         }
@@ -849,8 +849,8 @@ public final class RaftReplica {
                 && replicas.isMajority(node ->
                         node.equals(self) || (campaign.votes.contains(node) && !campaign.provisional.contains(node)));
         return !isProven
-                && (named.isEmpty()
-                        || left().stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node)));
+                && (survivors.isEmpty()
+                        || survivingVoters().stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node)));
     }
 
     /// Returns whether a recovery has not yet given this replica the whole log, so that its vote is provisional.
@@ -864,72 +864,72 @@ public final class RaftReplica {
 
     /// Sends a follower its next entries, the commit index and any pending confirmation round. If those entries have
     /// been discarded, tells the follower to fetch a snapshot.
-    private void send(Leader leading, Leader.Progress follower, RaftStep step) {
-        follower.await(settings, step);
+    private void sendAppend(Leader leading, Leader.Progress follower, RaftStep step) {
+        follower.restartResendTimer(settings, step);
         long previous = follower.next - 1;
         if (previous < entries.baseIndex()) {
-            tell(
+            sendTo(
                     step,
                     follower.node,
                     new RaftMessage.Compacted(state.term(), entries.baseIndex(), entries.termAt(entries.baseIndex())));
             return;
         }
-        List<LogEntry> news = mayGetMore(follower) ? entries.from(follower.next, settings.appendBytesMax()) : List.of();
+        List<LogEntry> batch = maySendEntries(follower) ? entries.from(follower.next, settings.appendBytesMax()) : List.of();
         long round = follower.round < leading.round ? leading.round : 0;
-        tell(
+        sendTo(
                 step,
                 follower.node,
                 new RaftMessage.Append(
                         state.term(),
                         previous,
                         entries.termAt(previous),
-                        news,
+                        batch,
                         commitIndex,
                         leading.heldByAll(),
                         round));
-        follower.next += news.size();
-        follower.asked = leading.round;
+        follower.next += batch.size();
+        follower.sentRound = leading.round;
     }
 
     /// Tells a replica that this one is the leader, by sending it its next message.
-    private void remind(Leader leading, NodeId node, RaftStep step) {
+    private void announceLeadership(Leader leading, NodeId node, RaftStep step) {
         Leader.Progress follower = leading.follower(node);
         if (follower != null) {
-            send(leading, follower, step);
+            sendAppend(leading, follower, step);
         }
     }
 
-    private void appended(NodeId from, RaftMessage.Appended answer, RaftStep step) {
-        if (!(role instanceof Leader leading) || answer.term() != state.term()) {
+    private void handleAppended(NodeId from, RaftMessage.Appended reply, RaftStep step) {
+        if (!(role instanceof Leader leading) || reply.term() != state.term()) {
             return;
         }
         Leader.Progress follower = leading.follower(from);
         if (follower == null) {
             return;
         }
-        follower.round = Math.max(follower.round, answer.round());
-        follower.heard(settings, step);
-        if (answer.isMatch()) {
-            advanceFollower(leading, follower, answer, step);
-        } else if (answer.index() < follower.matched) {
+        follower.round = Math.max(follower.round, reply.round());
+        follower.noteReply(settings, step);
+        if (reply.isMatch()) {
+            advanceFollower(leading, follower, reply, step);
+        } else if (reply.index() < follower.matched) {
             handleShorterLog(follower, step);
-        } else if (answer.index() + 1 < follower.next) {
-            resendFrom(answer.index() + 1, leading, follower, step);
+        } else if (reply.index() + 1 < follower.next) {
+            resendFrom(reply.index() + 1, leading, follower, step);
         }
     }
 
     /// Records a follower's acknowledgement, advances the commit index, and sends the follower its next entries.
-    private void advanceFollower(Leader leading, Leader.Progress follower, RaftMessage.Appended answer, RaftStep step) {
-        follower.isResting &= answer.index() <= follower.matched;
-        follower.matched = Math.max(follower.matched, answer.index());
-        follower.held = Math.max(follower.held, answer.index());
+    private void advanceFollower(Leader leading, Leader.Progress follower, RaftMessage.Appended reply, RaftStep step) {
+        follower.isPaused &= reply.index() <= follower.matched;
+        follower.matched = Math.max(follower.matched, reply.index());
+        follower.held = Math.max(follower.held, reply.index());
         follower.next = Math.max(follower.next, follower.matched + 1);
-        follower.told = Math.max(follower.told, answer.commitIndex());
+        follower.knownCommit = Math.max(follower.knownCommit, reply.commitIndex());
         commit(leading);
         // If the follower needs discarded entries, let the next tick tell it. Otherwise the two would reply to each
         // other forever.
-        if (follower.next > entries.baseIndex() && mayGetMore(follower)) {
-            send(leading, follower, step);
+        if (follower.next > entries.baseIndex() && maySendEntries(follower)) {
+            sendAppend(leading, follower, step);
         }
     }
 
@@ -937,19 +937,19 @@ public final class RaftReplica {
     /// follower has lost entries. Sending is paused, because an immediate resend could loop forever.
     private void handleShorterLog(Leader.Progress follower, RaftStep step) {
         follower.next = follower.matched + 1;
-        follower.rest(step.now().nanosAfterMillis(settings.resendMillis()));
+        follower.pauseUntil(step.now().nanosAfterMillis(settings.resendMillis()));
         if (settings.safeguards().has(Safeguard.NOTICE_SHRUNK_LOG)) {
             // Only the follower can tell which of the two has happened.
             long term = entries.has(follower.matched) ? entries.termAt(follower.matched) : 0;
-            tell(step, follower.node, new RaftMessage.Acknowledged(state.term(), follower.matched, term));
+            sendTo(step, follower.node, new RaftMessage.Acknowledged(state.term(), follower.matched, term));
         }
     }
 
     /// Resends the entries that a follower lacks, unless they may still be in flight.
     private void resendFrom(long index, Leader leading, Leader.Progress follower, RaftStep step) {
-        if (!follower.isOnItsWay(index, settings, step)) {
+        if (!follower.mayBeInFlight(index, settings, step)) {
             follower.next = index;
-            send(leading, follower, step);
+            sendAppend(leading, follower, step);
         }
     }
 
@@ -958,8 +958,8 @@ public final class RaftReplica {
     /// if a majority has it (section 5.4.2 of the Raft paper).
     private void commit(Leader leading) {
         long held = leading.heldByMajority(disk.index(), null);
-        boolean isOwn = held >= leading.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
-        if (isOwn && held > commitIndex) {
+        boolean isOwnTerm = held >= leading.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
+        if (isOwnTerm && held > commitIndex) {
             commitIndex = held;
         }
     }
@@ -977,7 +977,7 @@ public final class RaftReplica {
     /// Appends the leader's entries if this log matches the leader's up to them, and otherwise reports the mismatch.
     private void handleAppend(NodeId from, RaftMessage.Append append, RaftStep step) {
         if (append.term() < state.term()) {
-            answerOldLeader(from, step);
+            rejectOldLeader(from, step);
             return;
         }
         Role.Follower following = following(from, step);
@@ -989,40 +989,40 @@ public final class RaftReplica {
         following.firstCommitIndex = Math.min(following.firstCommitIndex, append.commitIndex());
         long previous = append.previousIndex();
         boolean hasPrevious = previous <= entries.lastIndex();
-        if (hasPrevious && !isOther(append)) {
+        if (hasPrevious && !conflictsWithLog(append)) {
             acceptAppend(append, following, step);
             acceptOutOfOrder(following, step);
-            following.owesAnswer = true;
-            answerLeader(following, step);
+            following.owesAcknowledgement = true;
+            acknowledge(following, step);
         } else if (hasPrevious) {
-            tell(step, from, RaftMessage.Appended.mismatch(state.term(), beforeTermOf(previous)));
+            sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), beforeTermOf(previous)));
         } else {
             // A small message can overtake a large one. Keep it until the entries before it arrive.
-            if (following.early.size() < settings.unansweredMax()) {
-                following.early.put(previous, append);
+            if (following.outOfOrder.size() < settings.inFlightEntriesMax()) {
+                following.outOfOrder.put(previous, append);
             }
-            tell(step, from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
+            sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
         }
     }
 
     /// Accepts the buffered messages whose preceding entries have arrived.
     private void acceptOutOfOrder(Role.Follower following, RaftStep step) {
-        while (!following.early.isEmpty() && following.early.firstKey() <= entries.lastIndex()) {
-            RaftMessage.Append next = following.early.pollFirstEntry().getValue();
-            if (!isOther(next)) {
+        while (!following.outOfOrder.isEmpty() && following.outOfOrder.firstKey() <= entries.lastIndex()) {
+            RaftMessage.Append next = following.outOfOrder.pollFirstEntry().getValue();
+            if (!conflictsWithLog(next)) {
                 acceptAppend(next, following, step);
             }
         }
     }
 
     /// Returns whether this log has an entry of a different term at the position before the new entries.
-    private boolean isOther(RaftMessage.Append append) {
+    private boolean conflictsWithLog(RaftMessage.Append append) {
         long previous = append.previousIndex();
         return previous > entries.baseIndex() && entries.termAt(previous) != append.previousTerm();
     }
 
     private void acceptAppend(RaftMessage.Append append, Role.Follower following, RaftStep step) {
-        take(append.entries(), step);
+        appendMissing(append.entries(), step);
         following.isLeftBehind = false;
         following.heldByAll = append.heldByAll();
         following.matched = Math.max(
@@ -1032,15 +1032,15 @@ public final class RaftReplica {
 
     /// Tells a leader of an earlier term about the current term, so that it steps down. Otherwise it could continue
     /// with a majority that excludes this replica, which would never have a leader again.
-    private void answerOldLeader(NodeId from, RaftStep step) {
-        tell(step, from, RaftMessage.Appended.mismatch(state.term(), 0));
+    private void rejectOldLeader(NodeId from, RaftStep step) {
+        sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), 0));
     }
 
     /// Handles the leader's message that it has discarded entries. This replica needs a snapshot unless it has the
     /// last discarded entry.
-    private void compareBase(NodeId from, RaftMessage.Compacted compacted, RaftStep step) {
+    private void handleCompacted(NodeId from, RaftMessage.Compacted compacted, RaftStep step) {
         if (compacted.term() < state.term()) {
-            answerOldLeader(from, step);
+            rejectOldLeader(from, step);
             return;
         }
         Role.Follower following = following(from, step);
@@ -1050,8 +1050,8 @@ public final class RaftReplica {
         long base = compacted.baseIndex();
         if (base <= commitIndex || (entries.has(base) && entries.termAt(base) == compacted.baseTerm())) {
             following.matched = Math.max(following.matched, base);
-            following.owesAnswer = true;
-            answerLeader(following, step);
+            following.owesAcknowledgement = true;
+            acknowledge(following, step);
         } else {
             following.isLeftBehind = true;
         }
@@ -1059,7 +1059,7 @@ public final class RaftReplica {
 
     /// Checks that this replica still has an entry that it has acknowledged. A follower never removes such an entry
     /// within the same term. So if it is missing, the disk was rolled back, however late this message is.
-    private void compareAcknowledged(RaftMessage.Acknowledged acknowledged) {
+    private void handleAcknowledged(RaftMessage.Acknowledged acknowledged) {
         long index = acknowledged.index();
         if (acknowledged.term() == state.term() && state.isMember() && index > entries.baseIndex()) {
             hasLostEntries |= index > entries.lastIndex()
@@ -1070,9 +1070,9 @@ public final class RaftReplica {
     /// Returns the last index before the entries that have the same term as the conflicting entry at `index`. The
     /// search stops at the commit index, because committed entries never conflict.
     private long beforeTermOf(long index) {
-        long wrong = entries.termAt(index);
+        long conflictingTerm = entries.termAt(index);
         long last = index - 1;
-        while (last > commitIndex && entries.termAt(last) == wrong) {
+        while (last > commitIndex && entries.termAt(last) == conflictingTerm) {
             last--;
         }
         return last;
@@ -1080,13 +1080,13 @@ public final class RaftReplica {
 
     /// Appends the entries that the log lacks, and skips those that it has. The log is truncated only where a term
     /// differs, because a delayed message with fewer entries must not remove acknowledged entries.
-    private void take(List<LogEntry> sent, RaftStep step) {
+    private void appendMissing(List<LogEntry> sent, RaftStep step) {
         for (int i = 0; i < sent.size(); i++) {
             LogEntry entry = sent.get(i);
             boolean isHeld = entry.index() <= entries.baseIndex()
                     || (entry.index() <= entries.lastIndex() && entries.termAt(entry.index()) == entry.term());
             if (!isHeld
-                    || (entry.index() > commitIndex && !settings.safeguards().has(Safeguard.CUT_WHERE_TERMS_DIFFER))) {
+                    || (entry.index() > commitIndex && !settings.safeguards().has(Safeguard.TRUNCATE_ONLY_ON_CONFLICT))) {
                 Invariant.check(entry.index() > commitIndex, () -> entry + " would replace a committed entry");
                 write(new RaftRecord.Entries(sent.subList(i, sent.size())), step);
                 return;
@@ -1096,20 +1096,20 @@ public final class RaftReplica {
 
     /// Acknowledges the leader's entries once all of them are on disk. A confirmation round is acknowledged without
     /// waiting for them.
-    private void answerLeader(Role.Follower following, RaftStep step) {
+    private void acknowledge(Role.Follower following, RaftStep step) {
         boolean waits = settings.safeguards().has(Safeguard.APPEND_IS_SYNCED);
         if (following.leader == null || (waits && !disk.isBallotSynced())) {
             return;
         }
         long held = waits ? Math.min(following.matched, disk.index()) : following.matched;
-        boolean isAll = held == following.matched;
-        if ((following.owesAnswer && isAll) || following.round > following.confirmed) {
-            tell(
+        boolean isAllSynced = held == following.matched;
+        if ((following.owesAcknowledgement && isAllSynced) || following.round > following.confirmedRound) {
+            sendTo(
                     step,
                     following.leader,
                     new RaftMessage.Appended(state.term(), true, held, following.round, commitIndex));
-            following.confirmed = following.round;
-            following.owesAnswer &= !isAll;
+            following.confirmedRound = following.round;
+            following.owesAcknowledgement &= !isAllSynced;
         }
     }
 

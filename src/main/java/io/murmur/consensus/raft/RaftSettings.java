@@ -6,17 +6,17 @@ import io.murmur.machine.Safeguards;
 ///
 /// @param resendMillis the time after which an unanswered message is resent. It is also the base timeout of a
 ///     pre-vote
-/// @param patienceMillis the election timeout: how long a leader may leave a probe unanswered, and the base time for
-///     which a candidate waits for votes
+/// @param electionTimeoutMillis the election timeout: how long a leader may leave a probe unanswered, and the base
+///     time for which a candidate waits for votes
 /// @param appendBytesMax the most bytes of entries in one message, unless a single entry is larger
-/// @param unansweredMax the most entries that may be in flight to a follower
+/// @param inFlightEntriesMax the most entries that may be in flight to a follower
 /// @param lagBytesMax the most bytes of checkpointed entries that a leader keeps for followers that lack them
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record RaftSettings(
         int resendMillis,
-        int patienceMillis,
+        int electionTimeoutMillis,
         int appendBytesMax,
-        int unansweredMax,
+        int inFlightEntriesMax,
         long lagBytesMax,
         Safeguards safeguards) {
 
@@ -26,7 +26,7 @@ public record RaftSettings(
         return resendMillis * NANOS_PER_MILLI;
     }
 
-    long patienceNanos() {
-        return patienceMillis * NANOS_PER_MILLI;
+    long electionTimeoutNanos() {
+        return electionTimeoutMillis * NANOS_PER_MILLI;
     }
 }

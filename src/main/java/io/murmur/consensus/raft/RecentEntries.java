@@ -11,20 +11,20 @@ import java.util.List;
 final class RecentEntries {
 
     /// The placeholder for an entry that has been discarded, but not yet removed from the list.
-    private static final LogEntry FORGOTTEN = new LogEntry(0, 0, Value.EMPTY);
+    private static final LogEntry DISCARDED = new LogEntry(0, 0, Value.EMPTY);
 
     private long baseIndex;
     private long baseTerm;
     private final List<LogEntry> entries = new ArrayList<>();
     /// The number of placeholders at the front of the list.
-    private int forgotten;
+    private int discarded;
 
     long baseIndex() {
         return baseIndex;
     }
 
     long lastIndex() {
-        return baseIndex + entries.size() - forgotten;
+        return baseIndex + entries.size() - discarded;
     }
 
     long lastTerm() {
@@ -38,11 +38,11 @@ final class RecentEntries {
 
     LogEntry at(long index) {
         Invariant.check(index > baseIndex && index <= lastIndex(), () -> "no entry " + index + " in " + this);
-        return entries.get(place(index));
+        return entries.get(positionOf(index));
     }
 
-    private int place(long index) {
-        return (int) (index - baseIndex - 1) + forgotten;
+    private int positionOf(long index) {
+        return (int) (index - baseIndex - 1) + discarded;
     }
 
     /// Returns whether [#termAt] knows this index.
@@ -56,69 +56,69 @@ final class RecentEntries {
     }
 
     /// Removes the entry at `index` and all later entries.
-    void cutFrom(long index) {
+    void truncateFrom(long index) {
         Invariant.check(index > baseIndex, () -> "cannot truncate at checkpointed entry " + index + ": " + this);
-        entries.subList(place(index), entries.size()).clear();
+        entries.subList(positionOf(index), entries.size()).clear();
     }
 
     /// Returns the entries from `index` on, as many as fit into `bytesMax`. The first entry is returned even if it is
     /// larger.
     List<LogEntry> from(long index, int bytesMax) {
-        List<LogEntry> some = new ArrayList<>();
+        List<LogEntry> batch = new ArrayList<>();
         long bytes = 0;
-        for (int i = place(index); i < entries.size(); i++) {
+        for (int i = positionOf(index); i < entries.size(); i++) {
             LogEntry entry = entries.get(i);
             bytes += entry.payload().length();
-            if (bytes > bytesMax && !some.isEmpty()) {
+            if (bytes > bytesMax && !batch.isEmpty()) {
                 break;
             }
-            some.add(entry);
+            batch.add(entry);
         }
-        return some;
+        return batch;
     }
 
     /// Returns the total payload size of the entries between two indexes, both exclusive. Discarded entries do not
     /// count.
-    long bytesBetween(long before, long behind) {
+    long bytesBetween(long afterIndex, long beforeIndex) {
         long bytes = 0;
-        for (long index = Math.max(before, baseIndex) + 1; index < behind; index++) {
+        for (long index = Math.max(afterIndex, baseIndex) + 1; index < beforeIndex; index++) {
             bytes += at(index).payload().length();
         }
         return bytes;
     }
 
     /// Discards the entries up to `index`, except for a tail that other replicas may need. The tail contains only
-    /// entries after `held`, and at most `bytesMax` bytes.
-    void compact(long index, long held, long bytesMax) {
+    /// entries after `heldByAll`, and at most `bytesMax` bytes.
+    void compact(long index, long heldByAll, long bytesMax) {
         long last = index;
         long bytes = 0;
-        while (last > Math.max(held, baseIndex)) {
+        while (last > Math.max(heldByAll, baseIndex)) {
             bytes += at(last).payload().length();
             if (bytes > bytesMax) {
                 break;
             }
             last--;
         }
-        forget(last);
+        discardUpTo(last);
     }
 
-    private void forget(long index) {
+    private void discardUpTo(long index) {
         baseTerm = termAt(index);
-        int settled = place(index) + 1;
-        Collections.fill(entries.subList(forgotten, settled), FORGOTTEN);
-        forgotten = settled;
+        int discardedEnd = positionOf(index) + 1;
+        Collections.fill(entries.subList(discarded, discardedEnd), DISCARDED);
+        discarded = discardedEnd;
         baseIndex = index;
         // Removing from the front copies the rest of the list, so wait until the rest is the smaller part.
-        if (forgotten > entries.size() / 2) {
-            entries.subList(0, forgotten).clear();
-            forgotten = 0;
+        if (discarded > entries.size() / 2) {
+            entries.subList(0, discarded).clear();
+            discarded = 0;
         }
     }
 
     /// Removes all entries, and makes the last entry of a checkpoint or snapshot the new base.
     void restart(long index, long term) {
         entries.clear();
-        forgotten = 0;
+        discarded = 0;
         baseIndex = index;
         baseTerm = term;
     }

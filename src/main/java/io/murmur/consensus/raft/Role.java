@@ -13,7 +13,7 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
     final class Follower implements Role {
 
         /// Messages that arrived before the entries that precede them, by their `previousIndex`.
-        final TreeMap<Long, RaftMessage.Append> early = new TreeMap<>();
+        final TreeMap<Long, RaftMessage.Append> outOfOrder = new TreeMap<>();
 
         /// The value of a time field whose event has not happened.
         static final long NEVER = Long.MIN_VALUE;
@@ -24,7 +24,7 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         /// The time of the probe that the leader has not answered yet, or [#NEVER].
         long probedNanos = NEVER;
         /// The time at which this replica, as a learner, last looked for a leader, or [#NEVER].
-        long askedNanos = NEVER;
+        long leaderSearchNanos = NEVER;
         /// The highest index up to which this log is known to match the leader's log.
         long matched;
         /// The commit index in the first entries that arrived from this leader.
@@ -34,9 +34,9 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         /// The last confirmation round that the leader has sent.
         long round;
         /// The last confirmation round that this follower has acknowledged.
-        long confirmed;
+        long confirmedRound;
         /// Whether the leader is waiting for an acknowledgement of its entries.
-        boolean owesAnswer;
+        boolean owesAcknowledgement;
         /// Whether the leader has discarded entries that this log lacks.
         boolean isLeftBehind;
         /// The candidate for which this replica has voted, while that vote has not been sent yet. Otherwise null.

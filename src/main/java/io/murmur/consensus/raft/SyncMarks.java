@@ -14,7 +14,7 @@ final class SyncMarks {
     /// @param lastIndex the index up to which the log is durable once the record has been synced
     private record Written(long mark, long lastIndex) {}
 
-    private final List<Written> open = new ArrayList<>();
+    private final List<Written> unsynced = new ArrayList<>();
     private long written;
     private long synced;
     /// The mark of the last record that has to be synced before the replica votes or acknowledges, such as a new
@@ -37,15 +37,15 @@ final class SyncMarks {
     /// copies of those no longer count as durable.
     void wroteEntries(long first, long last) {
         index = Math.min(index, first - 1);
-        open.replaceAll(one -> one.lastIndex() < first ? one : new Written(one.mark(), first - 1));
-        open.add(new Written(++written, last));
+        unsynced.replaceAll(record -> record.lastIndex() < first ? record : new Written(record.mark(), first - 1));
+        unsynced.add(new Written(++written, last));
     }
 
     /// Records the installation of a snapshot, after which the log restarts at `base`.
     void wroteSnapshot(long base) {
         index = 0;
-        open.clear();
-        open.add(new Written(++written, base));
+        unsynced.clear();
+        unsynced.add(new Written(++written, base));
     }
 
     /// Returns the number of records written so far.
@@ -56,8 +56,8 @@ final class SyncMarks {
     /// Records that the first `mark` records are on disk.
     void synced(long mark) {
         synced = Math.max(synced, mark);
-        while (!open.isEmpty() && open.getFirst().mark() <= mark) {
-            index = Math.max(index, open.removeFirst().lastIndex());
+        while (!unsynced.isEmpty() && unsynced.getFirst().mark() <= mark) {
+            index = Math.max(index, unsynced.removeFirst().lastIndex());
         }
     }
 

@@ -15,7 +15,7 @@ import io.murmur.machine.Value;
 ///   any of those acceptors has accepted, because that value may already be chosen. If there is none, it proposes its
 ///   own value.
 /// - [Accepting] becomes [Chosen] when a majority has accepted.
-/// - Either phase becomes [Outdone] when an acceptor has promised a later ballot.
+/// - Either phase becomes [Preempted] when an acceptor has promised a later ballot.
 public sealed interface Proposer {
 
     /// The first phase, in which `request` is sent to all acceptors.
@@ -33,7 +33,7 @@ public sealed interface Proposer {
 
     /// The attempt was preempted, and the next attempt needs a later round than `round`. The proposed value may still
     /// be chosen.
-    record Outdone(long round) implements Proposer {}
+    record Preempted(long round) implements Proposer {}
 
     static Proposer begin(Ballot ballot, Value wanted) {
         return new Preparing(new Prepare(ballot), wanted, Accept.NOTHING, 0);
@@ -41,15 +41,15 @@ public sealed interface Proposer {
 
     /// Returns the state after a reply from an acceptor.
     ///
-    /// @param place the index of the sender among the acceptors. There are at most 32 acceptors
+    /// @param index the index of the sender among the acceptors. There are at most 32 acceptors
     /// @param majority the number of acceptors that must agree
-    default Proposer on(int place, RegisterMessage.Answer answer, int majority, Safeguards safeguards) {
+    default Proposer on(int index, RegisterMessage.Answer answer, int majority, Safeguards safeguards) {
         if (this instanceof Preparing phase && answer.ballot().equals(phase.request.ballot())) {
             if (answer instanceof Promised(var ballot, var accepted)) {
                 boolean isLater = accepted.ballot().isAfter(phase.latest.ballot())
-                        && safeguards.has(Safeguard.PROPOSE_WHAT_MAY_BE_CHOSEN);
+                        && safeguards.has(Safeguard.PROPOSE_LATEST_ACCEPTED);
                 Accept latest = isLater ? accepted : phase.latest;
-                int answered = phase.answered | 1 << place;
+                int answered = phase.answered | 1 << index;
                 Value value = latest.equals(Accept.NOTHING) ? phase.wanted : latest.value();
                 return Integer.bitCount(answered) < majority
                         ? new Preparing(phase.request, phase.wanted, latest, answered)
@@ -59,7 +59,7 @@ public sealed interface Proposer {
         }
         if (this instanceof Accepting phase && answer.ballot().equals(phase.request.ballot())) {
             if (answer instanceof Accepted) {
-                int answered = phase.answered | 1 << place;
+                int answered = phase.answered | 1 << index;
                 return Integer.bitCount(answered) < majority
                         ? new Accepting(phase.request, answered)
                         : new Chosen(phase.request.value());
@@ -71,7 +71,7 @@ public sealed interface Proposer {
 
     private Proposer afterOther(RegisterMessage.Answer answer) {
         return answer instanceof Refused refused
-                ? new Outdone(refused.promised().round())
+                ? new Preempted(refused.promised().round())
                 : this;
     }
 }

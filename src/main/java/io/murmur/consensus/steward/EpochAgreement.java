@@ -45,8 +45,8 @@ public final class EpochAgreement {
         private final Value wanted;
         private final List<NodeId> acceptors;
         private final boolean isRecovery;
-        private Proposer proposer = new Proposer.Outdone(0);
-        private long againNanos;
+        private Proposer proposer = new Proposer.Preempted(0);
+        private long resendNanos;
 
         private Attempt(Value wanted, List<NodeId> acceptors, boolean isRecovery) {
             this.wanted = wanted;
@@ -101,10 +101,10 @@ public final class EpochAgreement {
         if (isRecovering(recovery)) {
             return acceptorsAfter(recovery).contains(self.node());
         }
-        boolean wantsToSpeak = formed.epoch() > 1
+        boolean wantsToResume = formed.epoch() > 1
                 ? mayHaveForgotten()
                 : formed.stewards().nodes().contains(self.node()) && isSilent();
-        return wantsToSpeak || isDecisionOverdue;
+        return wantsToResume || isDecisionOverdue;
     }
 
     private boolean mayHaveForgotten() {
@@ -168,22 +168,22 @@ public final class EpochAgreement {
         }
         if (attempt != null && attempt.isRecovery != isRecovering(step.recovery())) {
             withdraw();
-        } else if (attempt != null && step.now().hasReached(attempt.againNanos)) {
+        } else if (attempt != null && step.now().hasReached(attempt.resendNanos)) {
             ask(attempt, step);
         }
     }
 
-    private void ask(Attempt asking, EpochStep step) {
-        if (asking.proposer instanceof Proposer.Outdone(var outdone)) {
-            round = Math.max(round, outdone) + 1;
-            asking.proposer = Proposer.begin(new Ballot(round, self.node(), self.boot()), asking.wanted);
+    private void ask(Attempt current, EpochStep step) {
+        if (current.proposer instanceof Proposer.Preempted(var preemptedRound)) {
+            round = Math.max(round, preemptedRound) + 1;
+            current.proposer = Proposer.begin(new Ballot(round, self.node(), self.boot()), current.wanted);
         }
-        RegisterMessage.Request request = asking.proposer instanceof Proposer.Accepting(var accept, _)
+        RegisterMessage.Request request = current.proposer instanceof Proposer.Accepting(var accept, _)
                 ? accept
-                : ((Proposer.Preparing) asking.proposer).request();
-        asking.againNanos = step.now().nanosAfterMillis(RESEND_MILLIS);
-        var question = new EpochMessage.Ask(formed.epoch() + 1, asking.isRecovery, request);
-        asking.acceptors.forEach(node -> send(node, question, step));
+                : ((Proposer.Preparing) current.proposer).request();
+        current.resendNanos = step.now().nanosAfterMillis(RESEND_MILLIS);
+        var message = new EpochMessage.Ask(formed.epoch() + 1, current.isRecovery, request);
+        current.acceptors.forEach(node -> send(node, message, step));
     }
 
     private void send(NodeId to, EpochMessage message, EpochStep step) {
@@ -200,12 +200,12 @@ public final class EpochAgreement {
         } else if (ask.epoch() == formed.epoch() + 1 && mayAnswer(ask.isRecovery(), step.recovery())) {
             Acceptor before = promise.epoch() == ask.epoch() ? promise.acceptor() : Acceptor.NEW;
             Acceptor.Step after = before.on(ask.request(), safeguards);
-            keep(new Promise(promise.incarnation(), ask.epoch(), after.stored()), step);
+            persist(new Promise(promise.incarnation(), ask.epoch(), after.stored()), step);
             send(from, new EpochMessage.Said(ask.epoch(), after.answer()), step);
         }
     }
 
-    private void keep(Promise next, EpochStep step) {
+    private void persist(Promise next, EpochStep step) {
         if (!next.equals(promise)) {
             step.store(next);
             promise = next;
@@ -213,34 +213,34 @@ public final class EpochAgreement {
     }
 
     /// Handles an acceptor's reply, as a proposer.
-    public void hear(NodeId from, EpochMessage.Said said, EpochStep step) {
-        Attempt asking = attempt;
-        if (asking == null || said.epoch() != formed.epoch() + 1 || !asking.acceptors.contains(from)) {
+    public void onReply(NodeId from, EpochMessage.Said reply, EpochStep step) {
+        Attempt current = attempt;
+        if (current == null || reply.epoch() != formed.epoch() + 1 || !current.acceptors.contains(from)) {
             return;
         }
-        int count = asking.acceptors.size();
-        Proposer before = asking.proposer;
-        asking.proposer = before.on(
-                asking.acceptors.indexOf(from),
-                said.answer(),
-                asking.isRecovery ? count : Quorums.majorityOf(count),
+        int count = current.acceptors.size();
+        Proposer before = current.proposer;
+        current.proposer = before.on(
+                current.acceptors.indexOf(from),
+                reply.answer(),
+                current.isRecovery ? count : Quorums.majorityOf(count),
                 safeguards);
-        if (asking.proposer instanceof Proposer.Chosen(var value)) {
+        if (current.proposer instanceof Proposer.Chosen(var value)) {
             announce(FormedCluster.decode(value.bytes()), step);
-        } else if (asking.proposer instanceof Proposer.Accepting && before instanceof Proposer.Preparing) {
-            ask(asking, step);
-        } else if (asking.proposer instanceof Proposer.Outdone && !(before instanceof Proposer.Outdone)) {
-            asking.againNanos = step.now().nanosAfterMillis(random.nextInt(BACK_OFF_MILLIS_MAX));
+        } else if (current.proposer instanceof Proposer.Accepting && before instanceof Proposer.Preparing) {
+            ask(current, step);
+        } else if (current.proposer instanceof Proposer.Preempted && !(before instanceof Proposer.Preempted)) {
+            current.resendNanos = step.now().nanosAfterMillis(random.nextInt(BACK_OFF_MILLIS_MAX));
         }
     }
 
     /// Sends a chosen epoch to all members, including the members that this epoch removes.
     private void announce(FormedCluster chosen, EpochStep step) {
-        Map<NodeId, FormedCluster.Member> told = new TreeMap<>();
+        Map<NodeId, FormedCluster.Member> recipients = new TreeMap<>();
         Stream.concat(formed.members().stream(), chosen.members().stream())
-                .forEach(member -> told.put(member.node(), member));
-        told.remove(self.node());
-        told.values().forEach(member -> step.send(member, new EpochMessage.Decided(chosen)));
+                .forEach(member -> recipients.put(member.node(), member));
+        recipients.remove(self.node());
+        recipients.values().forEach(member -> step.send(member, new EpochMessage.Decided(chosen)));
         learn(chosen, step);
     }
 
@@ -263,7 +263,7 @@ public final class EpochAgreement {
         formed = decided;
         step.adopt(decided, isOwn);
         if (isOwn || isRecovered) {
-            keep(new Promise(self.incarnation(), promise.epoch(), promise.acceptor()), step);
+            persist(new Promise(self.incarnation(), promise.epoch(), promise.acceptor()), step);
         }
     }
 }

@@ -14,7 +14,7 @@ public final class RedisForm {
 
     private static final byte[] MAGIC = "HYLL".getBytes(StandardCharsets.ISO_8859_1);
     private static final int FORM_AT = 4;
-    private static final int NOT_COUNTED_AT = 15;
+    private static final int STALE_FLAG_AT = 15;
     private static final int HEADER_BYTES = 16;
     private static final int DENSE = 0;
     private static final int SPARSE = 1;
@@ -31,7 +31,7 @@ public final class RedisForm {
     private static byte[] withHeader(int form, byte[] registers) {
         byte[] bytes = Arrays.copyOf(MAGIC, HEADER_BYTES + registers.length);
         bytes[FORM_AT] = (byte) form;
-        bytes[NOT_COUNTED_AT] = (byte) 0x80;
+        bytes[STALE_FLAG_AT] = (byte) 0x80;
         System.arraycopy(registers, 0, bytes, HEADER_BYTES, registers.length);
         return bytes;
     }
@@ -78,7 +78,7 @@ public final class RedisForm {
             isChanged |= isDense ? DenseRegisters.raise(raised, HEADER_BYTES, register) : register.raise(raised);
         }
         if (isDense) {
-            raised[NOT_COUNTED_AT] |= (byte) 0x80;
+            raised[STALE_FLAG_AT] |= (byte) 0x80;
         }
         return !isChanged ? bytes : isDense ? raised : writeShort(raised);
     }

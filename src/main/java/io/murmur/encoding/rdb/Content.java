@@ -8,28 +8,28 @@ import java.util.SequencedMap;
 
 /// The decoded content of a `DUMP` payload. It is the value of a key as clients see it, without version information.
 public sealed interface Content
-        permits Content.Text, Content.Elements, Content.ExpiringHash, Content.Items, StreamContent, Content.Unserved {
+        permits Content.Text, Content.Elements, Content.ExpiringHash, Content.Items, StreamContent, Content.Unsupported {
 
     /// A string, which may also be a number or the bytes of a HyperLogLog.
     record Text(Value value) implements Content {}
 
     /// A set, hash or sorted set.
     ///
-    /// @param held the elements by name; there is at least one. Each name maps to the value of a hash field, to the
+    /// @param entries the elements by name; there is at least one. Each name maps to the value of a hash field, to the
     ///     score of a member (a big-endian IEEE 754 double), or to [Value#EMPTY] for a member of a set
-    record Elements(KeyType type, SequencedMap<Value, Value> held) implements Content {}
+    record Elements(KeyType type, SequencedMap<Value, Value> entries) implements Content {}
 
     /// A hash in which at least one field has an expiry time. Other hashes are [Elements].
     ///
-    /// @param held the values by field, including fields that have already expired
+    /// @param entries the values by field, including fields that have already expired
     /// @param expiresAt the expiry time in wall-clock milliseconds of each field that has one
-    record ExpiringHash(SequencedMap<Value, Value> held, Map<Value, Long> expiresAt) implements Content {}
+    record ExpiringHash(SequencedMap<Value, Value> entries, Map<Value, Long> expiresAt) implements Content {}
 
     /// A list of at least one element.
     record Items(List<Value> items) implements Content {}
 
     /// A value of a Redis type that Murmur does not support.
     ///
-    /// @param what the name of the type for error messages, such as "an array"
-    record Unserved(String what) implements Content {}
+    /// @param description the name of the type for error messages, such as "an array"
+    record Unsupported(String description) implements Content {}
 }

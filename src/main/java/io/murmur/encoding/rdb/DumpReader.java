@@ -22,17 +22,17 @@ public final class DumpReader {
     private static final int PACKED_NODE = 2;
 
     private final RdbInput in;
-    private final boolean takesAnyType;
-    private final SequencedMap<Value, Value> held;
+    private final boolean acceptsAnyType;
+    private final SequencedMap<Value, Value> decoded;
 
-    private DumpReader(RdbInput in, boolean takesAnyType) {
+    private DumpReader(RdbInput in, boolean acceptsAnyType) {
         this.in = in;
-        this.takesAnyType = takesAnyType;
-        this.held = takesAnyType ? new LinkedHashMap<>() : new TreeMap<>();
+        this.acceptsAnyType = acceptsAnyType;
+        this.decoded = acceptsAnyType ? new LinkedHashMap<>() : new TreeMap<>();
     }
 
     /// Decodes a payload, with the elements sorted by name. Lists, streams and hashes with expiring fields are
-    /// returned as [Content.Unserved].
+    /// returned as [Content.Unsupported].
     ///
     /// Any format version is accepted, because newer formats use new type numbers.
     ///
@@ -47,23 +47,23 @@ public final class DumpReader {
         return read(payload, limits, true);
     }
 
-    private static Content read(byte[] payload, DumpLimits limits, boolean takesAnyType) {
+    private static Content read(byte[] payload, DumpLimits limits, boolean acceptsAnyType) {
         int length = payload.length - DumpWriter.FOOTER_BYTES;
         if (length < 1 || checksumIn(payload) != Crc64.of(payload, payload.length - Long.BYTES)) {
             throw new MalformedBytes("DUMP payload version or checksum are wrong");
         }
         RdbInput in = new RdbInput(payload, length, limits);
         try {
-            return new DumpReader(in, takesAnyType).content(versionIn(payload));
+            return new DumpReader(in, acceptsAnyType).content(versionIn(payload));
         } catch (MalformedBytes _) {
-            String excess = in.excess();
+            String excess = in.limitError();
             throw new MalformedBytes(excess == null ? "Bad data format" : excess);
         }
     }
 
     /// Returns whether [#readAnyType] fails because of these limits, and not because the payload is damaged.
     public static boolean exceeds(byte[] payload, DumpLimits limits) {
-        return inputAfterReading(payload, limits).excess() != null;
+        return inputAfterReading(payload, limits).limitError() != null;
     }
 
     /// Returns the total size of the strings in a payload after decompression. For an invalid payload, only the
@@ -107,15 +107,15 @@ public final class DumpReader {
     private Content content(int version) {
         int type = in.type();
         if (ExpiringHashReader.reads(type, version)) {
-            Content hash = new ExpiringHashReader(in, held).read(type, version);
+            Content hash = new ExpiringHashReader(in, decoded).read(type, version);
             in.expectEnd();
-            return takesAnyType || hash instanceof Content.Elements
+            return acceptsAnyType || hash instanceof Content.Elements
                     ? hash
-                    : new Content.Unserved("a hash whose fields expire");
+                    : new Content.Unsupported("a hash whose fields expire");
         }
         String unserved = unserved(type);
         if (unserved != null) {
-            return new Content.Unserved(unserved);
+            return new Content.Unsupported(unserved);
         }
         Content content = switch (type) {
             case RdbType.TEXT -> new Content.Text(in.text());
@@ -144,9 +144,9 @@ public final class DumpReader {
     private @Nullable String unserved(int type) {
         return switch (type) {
             case RdbType.LIST, RdbType.LIST_ZIPLIST, RdbType.LIST_QUICKLIST, RdbType.LIST_QUICKLIST_2 ->
-                takesAnyType ? null : "a list";
+                acceptsAnyType ? null : "a list";
             case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3, RdbType.STREAM_4, RdbType.STREAM_5 ->
-                takesAnyType ? null : "a stream";
+                acceptsAnyType ? null : "a stream";
             case RdbType.HASH_COMPACT, RdbType.HASH_COMPACT_LISTPACK -> null;
             case RdbType.ARRAY -> "an array";
             case RdbType.MODULE_FIRST, RdbType.MODULE -> "a value of a module";
@@ -200,7 +200,7 @@ public final class DumpReader {
         if (type == RdbType.HASH_COMPACT_LISTPACK) {
             values.required();
         }
-        fields.forEach(field -> held.put(field, values.required()));
+        fields.forEach(field -> decoded.put(field, values.required()));
         if (values.next() != null) {
             throw new MalformedBytes("more values than fields");
         }
@@ -209,7 +209,7 @@ public final class DumpReader {
 
     private Content ranked(PackedEntries entries) {
         for (Value member = entries.next(); member != null; member = entries.next()) {
-            put(member, score(Numbers.real(entries.required())));
+            put(member, score(Numbers.parseScore(entries.required())));
         }
         return elements(KeyType.SORTED_SET);
     }
@@ -255,16 +255,16 @@ public final class DumpReader {
     }
 
     private void put(Value name, Value value) {
-        if (held.put(name, value) != null) {
+        if (decoded.put(name, value) != null) {
             throw new MalformedBytes("an element occurs twice");
         }
         in.countElement();
     }
 
     private Content elements(KeyType type) {
-        if (held.isEmpty()) {
+        if (decoded.isEmpty()) {
             throw new MalformedBytes("the collection is empty");
         }
-        return new Content.Elements(type, held);
+        return new Content.Elements(type, decoded);
     }
 }

@@ -49,7 +49,7 @@ public final class DumpWriter {
                 items.forEach(item -> writeText(item, out));
             }
             case StreamContent stream -> StreamWriter.write(stream, withActiveTimes, out);
-            case Content.Unserved(var what) -> throw new InvariantViolation("no key holds " + what);
+            case Content.Unsupported(var what) -> throw new InvariantViolation("no key holds " + what);
         }
         out.u8(withActiveTimes ? StreamWriter.ACTIVE_TIMES_VERSION : versionOf(content))
                 .u8(0);
@@ -72,7 +72,7 @@ public final class DumpWriter {
         return switch (content) {
             case StreamContent _ -> StreamWriter.VERSION;
             case Content.ExpiringHash _ -> EXPIRING_HASH_VERSION;
-            case Content.Text _, Content.Elements _, Content.Items _, Content.Unserved _ -> VERSION;
+            case Content.Text _, Content.Elements _, Content.Items _, Content.Unsupported _ -> VERSION;
         };
     }
 
@@ -80,8 +80,8 @@ public final class DumpWriter {
     /// 1. The value 0 means that a field does not expire.
     private static void writeExpiringHash(Content.ExpiringHash hash, BytesWriter out) {
         long earliest = Collections.min(hash.expiresAt().values());
-        writeLength(hash.held().size(), out.u8(RdbType.HASH_EXPIRING).i64(Long.reverseBytes(earliest)));
-        hash.held().forEach((field, value) -> {
+        writeLength(hash.entries().size(), out.u8(RdbType.HASH_EXPIRING).i64(Long.reverseBytes(earliest)));
+        hash.entries().forEach((field, value) -> {
             Long millis = hash.expiresAt().get(field);
             writeLength(millis == null ? 0 : millis - earliest + 1, out);
             writeText(field, out);
@@ -90,7 +90,7 @@ public final class DumpWriter {
     }
 
     private static void writeElements(Content.Elements elements, BytesWriter out) {
-        SequencedMap<Value, Value> held = elements.held();
+        SequencedMap<Value, Value> held = elements.entries();
         out.u8(
                 switch (elements.type()) {
                     case SET -> RdbType.SET;
@@ -130,19 +130,19 @@ public final class DumpWriter {
 
     /// Returns the initial buffer size for the payload. For a long string it is exact, which avoids another copy.
     private static int sizeOf(Content content) {
-        int most = 1 + 1 + Integer.BYTES;
+        int headerBytesMax = 1 + 1 + Integer.BYTES;
         return switch (content) {
-            case Content.Text(var value) -> most + value.length() + FOOTER_BYTES;
+            case Content.Text(var value) -> headerBytesMax + value.length() + FOOTER_BYTES;
             case Content.Elements(_, var held) -> {
-                int size = most + FOOTER_BYTES;
+                int size = headerBytesMax + FOOTER_BYTES;
                 for (var entry : held.entrySet()) {
-                    size += 2 * most
+                    size += 2 * headerBytesMax
                             + entry.getKey().length()
                             + entry.getValue().length();
                 }
                 yield size;
             }
-            case Content.ExpiringHash _, Content.Items _, StreamContent _, Content.Unserved _ -> 0;
+            case Content.ExpiringHash _, Content.Items _, StreamContent _, Content.Unsupported _ -> 0;
         };
     }
 }

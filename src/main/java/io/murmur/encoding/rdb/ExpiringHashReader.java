@@ -16,13 +16,13 @@ final class ExpiringHashReader {
     private static final long VALKEY_NEVER = -1;
 
     private final RdbInput in;
-    private final SequencedMap<Value, Value> held;
+    private final SequencedMap<Value, Value> fields;
     private final Map<Value, Long> expiresAt = new TreeMap<>();
 
-    /// @param held an empty map that receives the fields. Its type determines their order
-    ExpiringHashReader(RdbInput in, SequencedMap<Value, Value> held) {
+    /// @param fields an empty map that receives the fields. Its type determines their order
+    ExpiringHashReader(RdbInput in, SequencedMap<Value, Value> fields) {
         this.in = in;
-        this.held = held;
+        this.fields = fields;
     }
 
     /// Returns whether `type` denotes a hash with expiring fields in this format version.
@@ -48,12 +48,12 @@ final class ExpiringHashReader {
             }
             readPacked(new Listpack(in.bytes()));
         }
-        if (held.isEmpty()) {
+        if (fields.isEmpty()) {
             throw new MalformedBytes("the collection is empty");
         }
         return expiresAt.isEmpty()
-                ? new Content.Elements(KeyType.HASH, held)
-                : new Content.ExpiringHash(held, expiresAt);
+                ? new Content.Elements(KeyType.HASH, fields)
+                : new Content.ExpiringHash(fields, expiresAt);
     }
 
     /// Reads fields that are each preceded by their expiry time, relative to `base`. The value 0 means that a field
@@ -81,7 +81,7 @@ final class ExpiringHashReader {
     private void readPacked(PackedEntries entries) {
         for (Value field = entries.next(); field != null; field = entries.next()) {
             add(field, entries.required());
-            long millis = Numbers.whole(entries.required());
+            long millis = Numbers.parseLong(entries.required());
             if (millis != 0) {
                 expire(field, millis);
             }
@@ -93,7 +93,7 @@ final class ExpiringHashReader {
     }
 
     private Value add(Value field, Value value) {
-        if (held.put(field, value) != null) {
+        if (fields.put(field, value) != null) {
             throw new MalformedBytes("an element occurs twice");
         }
         in.countElement();

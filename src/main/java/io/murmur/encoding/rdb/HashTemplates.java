@@ -68,7 +68,7 @@ final class HashTemplates {
 
     private long idIn(byte[] values) {
         try {
-            return Numbers.whole(new Listpack(values).required());
+            return Numbers.parseLong(new Listpack(values).required());
         } catch (MalformedBytes _) {
             throw in.damaged("a compact hash that names no template");
         }

@@ -16,8 +16,8 @@ final class Intset implements PackedEntries {
         this.in = new BytesReader(bytes);
         this.width = Integer.reverseBytes(in.i32());
         int count = Integer.reverseBytes(in.i32());
-        boolean isWidth = width == Short.BYTES || width == Integer.BYTES || width == Long.BYTES;
-        if (!isWidth || (long) count * width != in.remaining()) {
+        boolean isValidWidth = width == Short.BYTES || width == Integer.BYTES || width == Long.BYTES;
+        if (!isValidWidth || (long) count * width != in.remaining()) {
             throw new MalformedBytes(count + " numbers of " + width + " bytes in " + in.remaining());
         }
     }

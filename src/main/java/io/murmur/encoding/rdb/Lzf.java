@@ -8,7 +8,7 @@ final class Lzf {
 
     private static final int LITERALS_MAX = 32;
     private static final int LENGTH_SHIFT = 5;
-    private static final int LENGTH_GOES_ON = 7;
+    private static final int LENGTH_CONTINUES = 7;
     private static final int DISTANCE = 0x1F;
 
     /// The maximum expansion ratio: three compressed bytes decode to at most 264 bytes.
@@ -32,7 +32,7 @@ final class Lzf {
                 at += length;
                 continue;
             }
-            length += control >>> LENGTH_SHIFT == LENGTH_GOES_ON ? in.u8() : 0;
+            length += control >>> LENGTH_SHIFT == LENGTH_CONTINUES ? in.u8() : 0;
             int from = at - ((control & DISTANCE) << Byte.SIZE) - in.u8() - 1;
             require(from >= 0 && length <= size - at);
             // Copy byte by byte, because source and target may overlap. This is how LZF encodes repeated bytes.

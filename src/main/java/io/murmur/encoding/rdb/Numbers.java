@@ -17,7 +17,7 @@ final class Numbers {
     }
 
     /// Parses a 64-bit integer.
-    static long whole(Value text) {
+    static long parseLong(Value text) {
         try {
             return Long.parseLong(
                     text.length() > TEXT_MAX ? "" : new String(text.bytes(), StandardCharsets.ISO_8859_1));
@@ -27,7 +27,7 @@ final class Numbers {
     }
 
     /// Parses a score in the form that C's `printf` writes.
-    static double real(Value text) {
+    static double parseScore(Value text) {
         String number = text.length() > TEXT_MAX ? "" : new String(text.bytes(), StandardCharsets.ISO_8859_1);
         return switch (number) {
             case "inf" -> Double.POSITIVE_INFINITY;

@@ -74,11 +74,11 @@ final class RdbFileInput {
     int u8() {
         requireMore();
         int value = buffer[at] & 0xFF;
-        pass(1);
+        consume(1);
         return value;
     }
 
-    private void pass(int count) {
+    private void consume(int count) {
         if (record != null) {
             record = count > recordBytesMax - record.size() ? null : record.raw(buffer, at, count);
         }
@@ -92,7 +92,7 @@ final class RdbFileInput {
         for (long left = count; left > 0; ) {
             requireMore();
             int step = (int) Math.min(left, end - at);
-            pass(step);
+            consume(step);
             left -= step;
         }
     }
@@ -129,10 +129,10 @@ final class RdbFileInput {
         }
     }
 
-    /// Reads a count, and runs `one` that many times. Each run must consume at least one byte.
-    void skipEach(Runnable one) {
+    /// Reads a count, and runs `skipOne` that many times. Each run must consume at least one byte.
+    void skipEach(Runnable skipOne) {
         for (long left = number(); left != 0; left--) {
-            one.run();
+            skipOne.run();
         }
     }
 
@@ -164,7 +164,7 @@ final class RdbFileInput {
         try {
             return in.bytes();
         } catch (MalformedBytes malformed) {
-            if (in.excess() != null) {
+            if (in.limitError() != null) {
                 return null;
             }
             throw damaged(String.valueOf(malformed.getMessage()));

@@ -43,7 +43,7 @@ public final class RdbFileReader {
     private final RdbFileInput in;
     private final int payloadBytesMax;
     private final int version;
-    private final ValueExtent extent;
+    private final ValueSkipper extent;
     private final HashTemplates templates;
     private final Map<String, String> properties = new TreeMap<>();
     private @Nullable RdbEntry pending;
@@ -60,7 +60,7 @@ public final class RdbFileReader {
         this.in = new RdbFileInput(source);
         this.payloadBytesMax = payloadBytesMax;
         this.version = versionIn(in);
-        this.extent = new ValueExtent(in, version);
+        this.extent = new ValueSkipper(in, version);
         this.templates = new HashTemplates(in, payloadBytesMax);
     }
 

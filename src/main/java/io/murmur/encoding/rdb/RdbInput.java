@@ -18,7 +18,7 @@ final class RdbInput {
     private final DumpLimits limits;
     private long unpacked;
     private long elements;
-    private @Nullable String excess;
+    private @Nullable String limitError;
 
     /// Reads the first `length` bytes of `payload`.
     RdbInput(byte[] payload, int length, DumpLimits limits) {
@@ -47,8 +47,8 @@ final class RdbInput {
 
     /// Returns the error message if the payload has exceeded a limit, and null otherwise.
     @Nullable
-    String excess() {
-        return excess;
+    String limitError() {
+        return limitError;
     }
 
     /// Reads the number of elements that follow. The number comes from the payload, and may be false.
@@ -81,7 +81,7 @@ final class RdbInput {
     byte[] bytes() {
         int first = in.u8();
         if (first >>> KIND_SHIFT != 3) {
-            return in.raw(take(length(first)));
+            return in.raw(countBytes(length(first)));
         }
         return switch (first & REST) {
             case 0 -> Numbers.text((byte) in.u8());
@@ -93,39 +93,39 @@ final class RdbInput {
     }
 
     private byte[] unpacked() {
-        int packed = sized(length(in.u8()));
-        int size = take(length(in.u8()));
+        int packed = checkedLength(length(in.u8()));
+        int size = countBytes(length(in.u8()));
         int from = in.position();
         in.skip(packed);
         return Lzf.unpack(new BytesReader(payload, from, packed), size);
     }
 
-    private static int sized(long length) {
+    private static int checkedLength(long length) {
         if (length < 0 || length > Integer.MAX_VALUE) {
             throw new MalformedBytes("a length of " + length);
         }
         return (int) length;
     }
 
-    private int take(long length) {
+    private int countBytes(long length) {
         if (length > limits.bytesMax() - unpacked) {
-            throw tooMuch("the value is larger than the " + limits.bytesMax() + " bytes that are allowed");
+            throw limitExceeded("the value is larger than the " + limits.bytesMax() + " bytes that are allowed");
         }
         unpacked += length;
-        return sized(length);
+        return checkedLength(length);
     }
 
     /// Counts an element against the limit.
     void countElement() {
         if (++elements > limits.elementsMax()) {
-            throw tooMuch(
+            throw limitExceeded(
                     "the value has more than " + limits.elementsMax() + " elements; spread them over several keys");
         }
     }
 
-    private MalformedBytes tooMuch(String sentence) {
-        excess = sentence;
-        return new MalformedBytes(sentence);
+    private MalformedBytes limitExceeded(String message) {
+        limitError = message;
+        return new MalformedBytes(message);
     }
 
     /// Reads a big-endian integer of eight bytes.
@@ -145,7 +145,7 @@ final class RdbInput {
             case 0xFF -> Double.NEGATIVE_INFINITY;
             case 0xFE -> Double.POSITIVE_INFINITY;
             case 0xFD -> Double.NaN;
-            default -> Numbers.real(Value.ofOwned(in.raw(length)));
+            default -> Numbers.parseScore(Value.ofOwned(in.raw(length)));
         };
     }
 }

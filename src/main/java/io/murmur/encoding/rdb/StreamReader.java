@@ -58,12 +58,12 @@ final class StreamReader {
             added = in.count();
         }
         require(StreamId.ORDER.compare(greatest, lastId) <= 0);
-        List<StreamContent.Group> groups = named(name -> group(name, lastId));
+        List<StreamContent.Group> groups = readNamedItems(name -> group(name, lastId));
         if (type >= RdbType.STREAM_4) {
             skipProducers();
         }
         return hasReleasedEntries
-                ? new Content.Unserved("a stream with entries that XNACK has released")
+                ? new Content.Unsupported("a stream with entries that XNACK has released")
                 : new StreamContent(entries, lastId, deletedIdMax, added, groups);
     }
 
@@ -76,7 +76,7 @@ final class StreamReader {
     /// two counters.
     private void skipProducers() {
         id();
-        if (!named(_ -> named(_ -> id())).isEmpty()) {
+        if (!readNamedItems(_ -> readNamedItems(_ -> id())).isEmpty()) {
             losses.add("a stream that loses the ids with which XADD ... IDMP detects duplicates");
         }
         id();
@@ -135,7 +135,7 @@ final class StreamReader {
 
     /// Reads a count, and then that number of items. Each item begins with a unique name, and `rest` reads the
     /// remainder of it.
-    private <T> List<T> named(Function<Value, T> rest) {
+    private <T> List<T> readNamedItems(Function<Value, T> rest) {
         TreeMap<Value, T> found = new TreeMap<>();
         for (long left = in.count(); left != 0; left--) {
             in.countElement();
@@ -164,7 +164,7 @@ final class StreamReader {
             StreamId id = new StreamId(in.i64(), in.i64());
             require(unowned.put(id, new StreamContent.Pending(id, Long.reverseBytes(in.i64()), in.count())) == null);
         }
-        List<StreamContent.Consumer> consumers = named(consumer -> consumer(consumer, unowned));
+        List<StreamContent.Consumer> consumers = readNamedItems(consumer -> consumer(consumer, unowned));
         for (long left = type >= RdbType.STREAM_5 ? in.count() : 0; left != 0; left--) {
             require(unowned.remove(new StreamId(in.i64(), in.i64())) != null);
             hasReleasedEntries = true;

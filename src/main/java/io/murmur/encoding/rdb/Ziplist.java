@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Ziplist implements PackedEntries {
 
     private static final int END = 0xFF;
-    private static final int LONG_BEFORE = 0xFE;
+    private static final int LONG_PREVIOUS_LENGTH = 0xFE;
 
     private final BytesReader in;
 
@@ -20,12 +20,12 @@ final class Ziplist implements PackedEntries {
 
     @Override
     public @Nullable Value next() {
-        int before = in.u8();
-        if (before == END) {
+        int previousLength = in.u8();
+        if (previousLength == END) {
             in.expectEnd();
             return null;
         }
-        in.skip(before == LONG_BEFORE ? Integer.BYTES : 0);
+        in.skip(previousLength == LONG_PREVIOUS_LENGTH ? Integer.BYTES : 0);
         int first = in.u8();
         return Value.ofOwned(
                 switch (first >>> 6) {

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Implements the commands that treat a string as a bitmap. Bit 0 is the most significant bit of the first byte.
 public final class BitCommands {
 
-    static final String BAD_PLACE = "bit offset is not an integer or out of range";
+    static final String BAD_OFFSET = "bit offset is not an integer or out of range";
 
-    private static final long PLACE_MAX = (1L << 32) - 1;
+    private static final long OFFSET_MAX = (1L << 32) - 1;
     private static final Reply ONE = Reply.number(1);
     private static final Reply NONE = Reply.number(-1);
     private static final byte[] NOTHING = new byte[0];
@@ -41,36 +41,36 @@ public final class BitCommands {
     }
 
     /// Parses the bit offset in argument `index`.
-    private static long placeAt(Invocation call, int index) {
-        return checkedPlace(call.request().number(index, BAD_PLACE));
+    private static long offsetAt(Invocation call, int index) {
+        return checkedOffset(call.request().number(index, BAD_OFFSET));
     }
 
-    /// Returns `place` if it is a bit offset that Redis accepts. This check is enough for a read. A write must also
+    /// Returns `offset` if it is a bit offset that Redis accepts. This check is enough for a read. A write must also
     /// stay within the length limit of strings.
-    static long checkedPlace(long place) {
-        if (place < 0 || place > PLACE_MAX) {
-            throw new CommandError(BAD_PLACE);
+    static long checkedOffset(long offset) {
+        if (offset < 0 || offset > OFFSET_MAX) {
+            throw new CommandError(BAD_OFFSET);
         }
-        return place;
+        return offset;
     }
 
     private static Reply get(Invocation call) {
-        long place = placeAt(call, 2);
-        int at = (int) (place / Byte.SIZE);
-        return Bits.isSet(call.string(call.key(1)).read(at, at + 1), place % Byte.SIZE) ? ONE : Replies.ZERO;
+        long offset = offsetAt(call, 2);
+        int at = (int) (offset / Byte.SIZE);
+        return Bits.isSet(call.string(call.key(1)).read(at, at + 1), offset % Byte.SIZE) ? ONE : Replies.ZERO;
     }
 
     private static Reply set(Invocation call) {
-        long place = placeAt(call, 2);
-        String fault = "bit is not an integer or out of range";
-        long bit = call.request().number(3, fault);
+        long offset = offsetAt(call, 2);
+        String badBit = "bit is not an integer or out of range";
+        long bit = call.request().number(3, badBit);
         if (bit != 0 && bit != 1) {
-            throw new CommandError(fault);
+            throw new CommandError(badBit);
         }
         StoredString string = call.string(call.key(1));
-        int at = (int) (place / Byte.SIZE);
+        int at = (int) (offset / Byte.SIZE);
         byte before = string.read(at, at + 1)[0];
-        int mask = 0x80 >>> (place % Byte.SIZE);
+        int mask = 0x80 >>> (offset % Byte.SIZE);
         byte after = (byte) (bit == 1 ? before | mask : before & ~mask);
         if (after != before || at >= string.length()) {
             string.write(at, new byte[] {after});
@@ -83,7 +83,7 @@ public final class BitCommands {
         BitRange range = BitRange.ofCount(call.request());
         StoredString string = call.string(call.key(1));
         int length = string.length();
-        return length == 0 || range.isTurned()
+        return length == 0 || range.isInverted()
                 ? Replies.ZERO
                 : Reply.number(StoredBits.count(string, range.from(length), range.to(length)));
     }
@@ -103,8 +103,8 @@ public final class BitCommands {
         long from = range.from(string.length());
         long to = range.to(string.length());
         long found = StoredBits.find(string, bit == 1, from, to);
-        boolean isBehind = found < 0 && bit == 0 && from < to && !range.hasEnd();
-        return Reply.number(isBehind ? to : found);
+        boolean isPastEnd = found < 0 && bit == 0 && from < to && !range.hasEnd();
+        return Reply.number(isPastEnd ? to : found);
     }
 
     /// Executes `BITOP operation destination key...`. Shorter strings are padded with zeros.

@@ -31,14 +31,14 @@ final class BitFieldCommand {
         FAIL
     }
 
-    private record Operation(Action action, BitNumber field, long place, BigInteger operand, Overflow overflow) {
+    private record Operation(Action action, BitNumber field, long offset, BigInteger operand, Overflow overflow) {
         int firstByte() {
-            return (int) (place / Byte.SIZE);
+            return (int) (offset / Byte.SIZE);
         }
 
         /// Returns the index of the first byte after the field.
         int endByte() {
-            return (int) Math.ceilDiv(place + field.bits(), Byte.SIZE);
+            return (int) Math.ceilDiv(offset + field.bits(), Byte.SIZE);
         }
     }
 
@@ -64,22 +64,22 @@ final class BitFieldCommand {
         for (Operation operation : operations) {
             byte[] before = string.read(operation.firstByte(), operation.endByte());
             byte[] after = before.clone();
-            replies.add(carryOut(operation, after));
+            replies.add(execute(operation, after));
             if (!Arrays.equals(before, after)) {
                 string.write(operation.firstByte(), after);
             }
         }
         string.save("setbit");
-        return new Reply.Listing(replies);
+        return new Reply.Array(replies);
     }
 
     /// Applies one operation and returns its reply.
     ///
     /// @param bytes the bytes that contain the field. They are modified in place
-    private static Reply carryOut(Operation operation, byte[] bytes) {
+    private static Reply execute(Operation operation, byte[] bytes) {
         BitNumber field = operation.field();
-        long place = operation.place() % Byte.SIZE;
-        BigInteger old = field.read(bytes, place);
+        long offset = operation.offset() % Byte.SIZE;
+        BigInteger old = field.read(bytes, offset);
         if (operation.action() == Action.GET) {
             return Reply.number(old.longValue());
         }
@@ -89,8 +89,8 @@ final class BitFieldCommand {
             return Replies.NULL;
         }
         BigInteger stored =
-                fits || operation.overflow() == Overflow.WRAP ? field.wrapped(wanted) : field.nearest(wanted);
-        field.write(bytes, place, stored);
+                fits || operation.overflow() == Overflow.WRAP ? field.wrapped(wanted) : field.saturated(wanted);
+        field.write(bytes, offset, stored);
         return Reply.number((operation.action() == Action.SET ? old : stored).longValue());
     }
 
@@ -114,13 +114,13 @@ final class BitFieldCommand {
                 throw Invocation.syntaxError();
             }
             BitNumber field = BitNumber.parse(request.text(i + 1));
-            long place = placeAt(call, i + 2, field);
+            long offset = offsetAt(call, i + 2, field);
             BigInteger operand = BigInteger.ZERO;
             if (action != Action.GET) {
                 long given = request.number(i + 3);
                 operand = action == Action.SET ? field.asGiven(given) : BigInteger.valueOf(given);
             }
-            operations.add(new Operation(action, field, place, operand, overflow));
+            operations.add(new Operation(action, field, offset, operand, overflow));
             i += action == Action.GET ? 3 : 4;
         }
         return operations;
@@ -136,11 +136,11 @@ final class BitFieldCommand {
     }
 
     /// Parses a bit offset. With the prefix `#`, the number counts whole fields instead of bits.
-    private static long placeAt(Invocation call, int index, BitNumber field) {
+    private static long offsetAt(Invocation call, int index, BitNumber field) {
         byte[] given = call.request().at(index);
-        boolean isCounted = given.length > 0 && given[0] == '#';
-        Request plain = Request.ofBytes(isCounted ? Arrays.copyOfRange(given, 1, given.length) : given);
-        long number = BitCommands.checkedPlace(plain.number(0, BitCommands.BAD_PLACE));
-        return isCounted ? BitCommands.checkedPlace(number * field.bits()) : number;
+        boolean isFieldIndex = given.length > 0 && given[0] == '#';
+        Request plain = Request.ofBytes(isFieldIndex ? Arrays.copyOfRange(given, 1, given.length) : given);
+        long number = BitCommands.checkedOffset(plain.number(0, BitCommands.BAD_OFFSET));
+        return isFieldIndex ? BitCommands.checkedOffset(number * field.bits()) : number;
     }
 }

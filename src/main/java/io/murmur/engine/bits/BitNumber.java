@@ -27,10 +27,10 @@ record BitNumber(boolean isSigned, int bits) {
     }
 
     /// Reads the number at a bit offset. Bits after the end of `bytes` count as 0.
-    BigInteger read(byte[] bytes, long place) {
+    BigInteger read(byte[] bytes, long offset) {
         BigInteger number = BigInteger.ZERO;
         for (int i = 0; i < bits; i++) {
-            if (Bits.isSet(bytes, place + i)) {
+            if (Bits.isSet(bytes, offset + i)) {
                 number = number.setBit(bits - 1 - i);
             }
         }
@@ -38,10 +38,10 @@ record BitNumber(boolean isSigned, int bits) {
     }
 
     /// Writes a number at a bit offset. The number must fit into this type.
-    void write(byte[] bytes, long place, BigInteger number) {
+    void write(byte[] bytes, long offset, BigInteger number) {
         for (int i = 0; i < bits; i++) {
-            int at = (int) ((place + i) / Byte.SIZE);
-            int mask = 0x80 >>> ((place + i) % Byte.SIZE);
+            int at = (int) ((offset + i) / Byte.SIZE);
+            int mask = 0x80 >>> ((offset + i) % Byte.SIZE);
             bytes[at] = (byte) (number.testBit(bits - 1 - i) ? bytes[at] | mask : bytes[at] & ~mask);
         }
     }
@@ -66,7 +66,7 @@ record BitNumber(boolean isSigned, int bits) {
         return number.compareTo(min()) >= 0 && number.compareTo(max()) <= 0;
     }
 
-    BigInteger nearest(BigInteger number) {
+    BigInteger saturated(BigInteger number) {
         return number.max(min()).min(max());
     }
 

@@ -41,27 +41,27 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
     }
 
     /// Returns whether both ends count from the end of the value and are in the wrong order.
-    public boolean isTurned() {
+    public boolean isInverted() {
         return first < 0 && last < 0 && first > last;
     }
 
     /// Returns the index of the first bit of the range, for a value of `bytes` bytes.
     public long from(int bytes) {
-        return Math.max(0, placeOf(first, bytes)) * bitsEach();
+        return Math.max(0, resolve(first, bytes)) * bitsPerUnit();
     }
 
     /// Returns the index after the last bit of the range. If the range is empty, the result is not greater than
     /// [#from].
     public long to(int bytes) {
-        long units = (long) bytes * Byte.SIZE / bitsEach();
-        return (Math.min(units - 1, Math.max(0, placeOf(last, bytes))) + 1) * bitsEach();
+        long units = (long) bytes * Byte.SIZE / bitsPerUnit();
+        return (Math.min(units - 1, Math.max(0, resolve(last, bytes))) + 1) * bitsPerUnit();
     }
 
-    private long placeOf(long place, int bytes) {
-        return place < 0 ? (long) bytes * Byte.SIZE / bitsEach() + place : Math.min(place, Integer.MAX_VALUE * 8L);
+    private long resolve(long index, int bytes) {
+        return index < 0 ? (long) bytes * Byte.SIZE / bitsPerUnit() + index : Math.min(index, Integer.MAX_VALUE * 8L);
     }
 
-    private int bitsEach() {
+    private int bitsPerUnit() {
         return isInBits ? 1 : Byte.SIZE;
     }
 }

@@ -9,10 +9,10 @@ public final class Bits {
 
     private Bits() {}
 
-    /// Returns whether the bit at `place` is set. Bits after the end of `bytes` count as clear.
-    public static boolean isSet(byte[] bytes, long place) {
-        long at = place / Byte.SIZE;
-        return at < bytes.length && (bytes[(int) at] & (0x80 >>> (place % Byte.SIZE))) != 0;
+    /// Returns whether the bit at `offset` is set. Bits after the end of `bytes` count as clear.
+    public static boolean isSet(byte[] bytes, long offset) {
+        long at = offset / Byte.SIZE;
+        return at < bytes.length && (bytes[(int) at] & (0x80 >>> (offset % Byte.SIZE))) != 0;
     }
 
     /// Counts the set bits from index `from` (inclusive) to `to` (exclusive).
@@ -31,8 +31,8 @@ public final class Bits {
             count += Integer.bitCount(in.u8());
         }
         return count
-                - Integer.bitCount(bytes[firstByte] & BYTE & ~fromOn(from))
-                - Integer.bitCount(bytes[lastByte] & BYTE & ~upTo(to));
+                - Integer.bitCount(bytes[firstByte] & BYTE & ~maskFrom(from))
+                - Integer.bitCount(bytes[lastByte] & BYTE & ~maskBefore(to));
     }
 
     /// Returns the index of the first set (or clear) bit from `from` (inclusive) to `to` (exclusive), or -1 if
@@ -41,8 +41,8 @@ public final class Bits {
         int lastByte = (int) ((to - 1) / Byte.SIZE);
         for (int at = (int) (from / Byte.SIZE); from < to && at <= lastByte; at++) {
             int wanted = (isSet ? bytes[at] : ~bytes[at]) & BYTE;
-            wanted &= at == from / Byte.SIZE ? fromOn(from) : BYTE;
-            wanted &= at == lastByte ? upTo(to) : BYTE;
+            wanted &= at == from / Byte.SIZE ? maskFrom(from) : BYTE;
+            wanted &= at == lastByte ? maskBefore(to) : BYTE;
             if (wanted != 0) {
                 return (long) at * Byte.SIZE + Integer.numberOfLeadingZeros(wanted) - (Integer.SIZE - Byte.SIZE);
             }
@@ -51,14 +51,14 @@ public final class Bits {
     }
 
     /// Returns a byte mask that selects the given bit and all later bits of its byte.
-    private static int fromOn(long place) {
-        return BYTE >>> (place % Byte.SIZE);
+    private static int maskFrom(long offset) {
+        return BYTE >>> (offset % Byte.SIZE);
     }
 
     /// Returns a byte mask that selects the bits before the given bit. At a byte boundary, it selects the whole
     /// byte.
-    private static int upTo(long place) {
-        int rest = (int) (place % Byte.SIZE);
+    private static int maskBefore(long offset) {
+        int rest = (int) (offset % Byte.SIZE);
         return rest == 0 ? BYTE : BYTE & ~(BYTE >>> rest);
     }
 }

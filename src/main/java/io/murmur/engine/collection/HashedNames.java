@@ -33,7 +33,7 @@ public final class HashedNames {
 
     /// A collection of up to this size is returned in a single page. Redis does the same, and some programs rely on
     /// it.
-    private static final int WHOLE_MAX = 128;
+    private static final int SINGLE_PAGE_MAX = 128;
 
     private HashedNames() {}
 
@@ -59,8 +59,8 @@ public final class HashedNames {
 
     /// Executes `HSCAN key cursor [MATCH pattern] [COUNT count] [NOVALUES]`, `SSCAN` or `ZSCAN`.
     ///
-    /// @param shown converts the elements of a page to replies. For a hash, fields alternate with their values
-    public static Reply scan(Invocation call, CollectionType type, Function<List<Element>, List<Reply>> shown) {
+    /// @param toReplies converts the elements of a page to replies. For a hash, fields alternate with their values
+    public static Reply scan(Invocation call, CollectionType type, Function<List<Element>, List<Reply>> toReplies) {
         Request request = call.request();
         long cursor = cursorOf(request.text(2));
         Elements elements = Elements.of(call.keys(), call.key(1), type);
@@ -82,7 +82,7 @@ public final class HashedNames {
         // retry.
         long from = elements.rankOf(start((int) (cursor >>> 1)).toByteArray());
         long next = 0;
-        if (elements.size() - from > Math.max(count, cursor <= 1 ? WHOLE_MAX : 0)) {
+        if (elements.size() - from > Math.max(count, cursor <= 1 ? SINGLE_PAGE_MAX : 0)) {
             next = (hashOf(elements.at(from + count - 1)) + 1) % (1L << Integer.SIZE);
         }
         long to =
@@ -93,9 +93,9 @@ public final class HashedNames {
                 page.add(element);
             }
         }
-        List<Reply> replies = shown.apply(page);
-        return Reply.listing(
-                Reply.bulk(Long.toString(2 * next)), new Reply.Listing(hasValues ? replies : fieldsOf(replies)));
+        List<Reply> replies = toReplies.apply(page);
+        return Reply.array(
+                Reply.bulk(Long.toString(2 * next)), new Reply.Array(hasValues ? replies : fieldsOf(replies)));
     }
 
     private static List<Reply> fieldsOf(List<Reply> pairs) {

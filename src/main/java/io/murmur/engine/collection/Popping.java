@@ -60,7 +60,7 @@ public record Popping(CollectionType type, String first, String last) {
                 call,
                 call.keysAt(keysAt, endAt),
                 waits ? timeoutMillis(call, 1) : -1,
-                elements -> Reply.listing(Reply.bulk(elements.key().name()), taker.take(elements, isFirst, count)));
+                elements -> Reply.array(Reply.bulk(elements.key().name()), taker.take(elements, isFirst, count)));
     }
 
     /// Pops from the first key that exists.
@@ -76,7 +76,7 @@ public record Popping(CollectionType type, String first, String last) {
         if (timeoutMillis >= 0) {
             call.keys().block(new Blocked(keys, timeoutMillis, call.request()));
         }
-        return Replies.NO_LISTING;
+        return Replies.NULL_ARRAY;
     }
 
     /// Parses the timeout in argument `index`, which is given in seconds. A timeout of 0 means no limit.

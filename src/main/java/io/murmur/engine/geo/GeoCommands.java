@@ -1,6 +1,6 @@
 package io.murmur.engine.geo;
 
-import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.CollectionReplies;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.sortedset.AddCommand;
@@ -21,7 +21,7 @@ public final class GeoCommands {
 
     public static void addTo(NameTable<Command> commands) {
         commands.put("GEOADD", GeoCommands::add);
-        commands.put("GEOPOS", call -> show(call, position -> position.shown(call), Replies.NO_LISTING));
+        commands.put("GEOPOS", call -> show(call, position -> position.toReply(call), Replies.NULL_ARRAY));
         commands.put("GEOHASH", call -> show(call, position -> Reply.bulk(position.geohash()), Replies.NULL));
         commands.put("GEODIST", GeoCommands::distance);
         commands.put("GEORADIUS", call -> GeoSearch.aroundPosition(call, true));
@@ -55,11 +55,11 @@ public final class GeoCommands {
         return AddCommand.run(new Invocation(scored, call.keys(), call.client(), call.valueBytesMax()), false);
     }
 
-    private static Reply show(Invocation call, Function<Position, Reply> shown, Reply missing) {
+    private static Reply show(Invocation call, Function<Position, Reply> toReply, Reply missing) {
         Ranking places = Ranking.of(call.keys(), call.key(1));
-        return Answers.forEach(call, member -> {
+        return CollectionReplies.forEach(call, member -> {
             Position position = Position.of(places, member);
-            return position == null ? missing : shown.apply(position);
+            return position == null ? missing : toReply.apply(position);
         });
     }
 
@@ -72,6 +72,6 @@ public final class GeoCommands {
         Ranking places = Ranking.of(call.keys(), call.key(1));
         Position from = Position.of(places, request.at(2));
         Position to = Position.of(places, request.at(3));
-        return from == null || to == null ? Replies.NULL : unit.shown(from.metersTo(to));
+        return from == null || to == null ? Replies.NULL : unit.toReply(from.metersTo(to));
     }
 }

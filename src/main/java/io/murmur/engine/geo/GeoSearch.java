@@ -81,7 +81,7 @@ final class GeoSearch {
         GeoSearch search = new GeoSearch(call, stores ? 2 : 1);
         search.target = stores ? call.key(1) : null;
         for (int at = stores ? 3 : 2; at < call.request().size(); ) {
-            at += search.takeSearchOption(at);
+            at += search.parseSearchOption(at);
         }
         search.checkStoring("GEOSEARCHSTORE");
         search.requireOne(Choice.FROMMEMBER, " or ", Choice.FROMLONLAT);
@@ -96,7 +96,7 @@ final class GeoSearch {
                 target = call.key(at + 1);
                 at += 2;
             } else {
-                at += takeOption(at);
+                at += parseOption(at);
             }
         }
         checkStoring("STORE option in GEORADIUS");
@@ -113,7 +113,7 @@ final class GeoSearch {
     }
 
     /// Parses one option of `GEOSEARCH`, and returns the number of arguments that it consumed.
-    private int takeSearchOption(int at) {
+    private int parseSearchOption(int at) {
         if (target != null && request.is(at, "STOREDIST")) {
             storesDistance = true;
             return 1;
@@ -130,7 +130,7 @@ final class GeoSearch {
             area = Area.boxAt(request, at + 1);
             return 4;
         }
-        return takeOption(at);
+        return parseOption(at);
     }
 
     private boolean chooses(int at, Choice choice, int arguments, Choice excluded) {
@@ -141,7 +141,7 @@ final class GeoSearch {
         return chooses;
     }
 
-    private int takeOption(int at) {
+    private int parseOption(int at) {
         if (call.hasOption(at, "COUNT", 1)) {
             count = request.number(at + 1);
             if (count <= 0) {
@@ -178,7 +178,7 @@ final class GeoSearch {
         }
         List<Hit> hits = find();
         return target == null
-                ? new Reply.Listing(hits.stream().map(this::shown).toList())
+                ? new Reply.Array(hits.stream().map(this::toReply).toList())
                 : Ranking.store(
                         call.keys(), target, hits.stream().map(this::stored).toList(), event);
     }
@@ -216,19 +216,19 @@ final class GeoSearch {
         return storesDistance ? new Scored(hit.place().member(), hit.meters() / area.unit().meters) : hit.place();
     }
 
-    private Reply shown(Hit hit) {
-        List<Reply> facts = new ArrayList<>();
+    private Reply toReply(Hit hit) {
+        List<Reply> fields = new ArrayList<>();
         if (flags.contains(Flag.WITHDIST)) {
-            facts.add(area.unit().shown(hit.meters()));
+            fields.add(area.unit().toReply(hit.meters()));
         }
         if (flags.contains(Flag.WITHHASH)) {
-            facts.add(Reply.number((long) hit.place().score()));
+            fields.add(Reply.number((long) hit.place().score()));
         }
         if (flags.contains(Flag.WITHCOORD)) {
-            facts.add(Position.ofScore(hit.place().score()).shown(call));
+            fields.add(Position.ofScore(hit.place().score()).toReply(call));
         }
-        facts.forEach(fact -> call.keys().gather(Replies.weightOf(fact)));
-        facts.addFirst(Reply.bulk(hit.place().member().bytes()));
-        return facts.size() == 1 ? facts.getFirst() : new Reply.Listing(facts);
+        fields.forEach(field -> call.keys().gather(Replies.weightOf(field)));
+        fields.addFirst(Reply.bulk(hit.place().member().bytes()));
+        return fields.size() == 1 ? fields.getFirst() : new Reply.Array(fields);
     }
 }

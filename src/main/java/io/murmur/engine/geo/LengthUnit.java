@@ -28,7 +28,7 @@ enum LengthUnit {
         throw new CommandError("unsupported unit provided. please use M, KM, FT, MI");
     }
 
-    Reply shown(double distanceMeters) {
+    Reply toReply(double distanceMeters) {
         return Reply.bulk(Position.rounded(distanceMeters / meters, DECIMALS).toPlainString());
     }
 }

@@ -106,11 +106,11 @@ record Position(double longitude, double latitude) {
                 * Math.asin(Math.min(1, Math.sqrt(north * north + Math.cos(from) * Math.cos(to) * east * east)));
     }
 
-    Reply shown(Invocation call) {
-        return Reply.listing(shown(call, longitude), shown(call, latitude));
+    Reply toReply(Invocation call) {
+        return Reply.array(toReply(call, longitude), toReply(call, latitude));
     }
 
-    private static Reply shown(Invocation call, double degrees) {
+    private static Reply toReply(Invocation call, double degrees) {
         return call.client().isResp3()
                 ? new Reply.Real(degrees)
                 : Reply.bulk(rounded(degrees, DECIMALS).stripTrailingZeros().toPlainString());

@@ -15,17 +15,17 @@ final class ExpiringValueCommand {
     private final Request request;
 
     /// The option that the command accepts instead of an expiry time: `PERSIST` or `KEEPTTL`.
-    private final String timeless;
+    private final String noTimeOption;
 
     private boolean hasExpiryOption;
-    private long end = Item.NEVER;
+    private long expiresAt = Item.NEVER;
     private boolean ifNoneExists;
     private boolean ifAllExist;
 
-    private ExpiringValueCommand(Invocation call, String timeless) {
+    private ExpiringValueCommand(Invocation call, String noTimeOption) {
         this.call = call;
         this.request = call.request();
-        this.timeless = timeless;
+        this.noTimeOption = noTimeOption;
     }
 
     /// Executes `HGETEX key [EX seconds | PX millis | EXAT seconds | PXAT millis | PERSIST] FIELDS count field...`.
@@ -42,7 +42,7 @@ final class ExpiringValueCommand {
     private Reply read() {
         Hash hash = Hash.of(call.keys(), call.key(1));
         FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.GET, this::parseExpiry);
-        FieldChanges changes = new FieldChanges(call, hash, end);
+        FieldChanges changes = new FieldChanges(call, hash, expiresAt);
         Reply values = fields.replyToEach(call, name -> {
             Field field = hash.find(name);
             if (field != null && hasExpiryOption) {
@@ -62,15 +62,15 @@ final class ExpiringValueCommand {
                 return Replies.ZERO;
             }
         }
-        boolean isPast = call.keys().hasReached(end);
+        boolean isPast = call.keys().hasReached(expiresAt);
         for (int i = fields.from(); i < fields.to(); i += 2) {
-            if (hasExpiryOption && end == Item.NEVER) {
+            if (hasExpiryOption && expiresAt == Item.NEVER) {
                 hash.change(request.at(i), request.at(i + 1));
             } else {
-                hash.put(request.at(i), request.at(i + 1), isPast ? Item.NEVER : end);
+                hash.put(request.at(i), request.at(i + 1), isPast ? Item.NEVER : expiresAt);
             }
         }
-        hash.save(isPast || end == Item.NEVER ? new String[] {"hset"} : new String[] {"hset", "hexpire"});
+        hash.save(isPast || expiresAt == Item.NEVER ? new String[] {"hset"} : new String[] {"hset", "hexpire"});
         if (isPast) {
             // The fields are written and then deleted, so that subscribers receive both events, as in Redis.
             for (int i = fields.from(); i < fields.to(); i += 2) {
@@ -96,10 +96,10 @@ final class ExpiringValueCommand {
     /// expiry option.
     private int parseExpiry(int at) {
         Expiry unit = Expiry.optionAt(request, at);
-        if (unit == null && !request.is(at, timeless)) {
+        if (unit == null && !request.is(at, noTimeOption)) {
             return 0;
         } else if (hasExpiryOption) {
-            throw new CommandError("Only one of EX, PX, EXAT, PXAT or " + timeless + " arguments can be specified");
+            throw new CommandError("Only one of EX, PX, EXAT, PXAT or " + noTimeOption + " arguments can be specified");
         }
         hasExpiryOption = true;
         if (unit == null) {
@@ -107,7 +107,7 @@ final class ExpiringValueCommand {
         } else if (at + 1 == request.size()) {
             throw new CommandError("missing expire time");
         }
-        end = unit.endOfFieldAt(call, at + 1);
+        expiresAt = unit.fieldExpiryAt(call, at + 1);
         return 2;
     }
 }

@@ -7,15 +7,15 @@ import io.murmur.engine.keyspace.Item;
 /// per command.
 final class FieldChanges {
     private final Hash hash;
-    private final long end;
+    private final long expiresAt;
     private final boolean isPast;
     private boolean hasChanged;
 
-    /// @param end the expiry time in wall-clock milliseconds, or [Item#NEVER] to remove the expiry times
-    FieldChanges(Invocation call, Hash hash, long end) {
+    /// @param expiresAt the expiry time in wall-clock milliseconds, or [Item#NEVER] to remove the expiry times
+    FieldChanges(Invocation call, Hash hash, long expiresAt) {
         this.hash = hash;
-        this.end = end;
-        this.isPast = call.keys().hasReached(end);
+        this.expiresAt = expiresAt;
+        this.isPast = call.keys().hasReached(expiresAt);
     }
 
     /// Returns whether the expiry time has already passed, in which case the fields are deleted.
@@ -29,8 +29,8 @@ final class FieldChanges {
     boolean apply(byte[] name, Field field) {
         if (isPast) {
             hash.remove(name);
-        } else if (end != Item.NEVER || field.expires()) {
-            hash.put(name, field.value().bytes(), end);
+        } else if (expiresAt != Item.NEVER || field.expires()) {
+            hash.put(name, field.value().bytes(), expiresAt);
         } else {
             return false;
         }
@@ -41,7 +41,7 @@ final class FieldChanges {
     /// Saves the hash if a field has changed.
     void save() {
         if (hasChanged) {
-            hash.save(isPast ? "hdel" : end == Item.NEVER ? "hpersist" : "hexpire");
+            hash.save(isPast ? "hdel" : expiresAt == Item.NEVER ? "hpersist" : "hexpire");
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 final class FieldExpiryCommands {
 
     private static final Reply ABSENT = Reply.number(-2);
-    private static final Reply ENDLESS = Reply.number(-1);
+    private static final Reply NO_EXPIRY = Reply.number(-1);
     private static final Reply CHANGED = Reply.number(1);
     private static final Reply DELETED = Reply.number(2);
     private static final long MILLIS_PER_SECOND = 1_000;
@@ -28,12 +28,12 @@ final class FieldExpiryCommands {
         GT,
         LT;
 
-        boolean allows(Field field, long end) {
+        boolean allows(Field field, long expiresAt) {
             return switch (this) {
                 case NX -> !field.expires();
                 case XX -> field.expires();
-                case GT -> end > field.expiresAt();
-                case LT -> end < field.expiresAt();
+                case GT -> expiresAt > field.expiresAt();
+                case LT -> expiresAt < field.expiresAt();
             };
         }
     }
@@ -57,7 +57,7 @@ final class FieldExpiryCommands {
     /// Executes `HEXPIRE key time [NX | XX | GT | LT] FIELDS count field...` or one of its variants.
     private static Reply expire(Invocation call, Expiry unit) {
         Hash hash = Hash.of(call.keys(), call.key(1));
-        long end = unit.endOfFieldAt(call, 2);
+        long expiresAt = unit.fieldExpiryAt(call, 2);
         Set<Condition> conditions = EnumSet.noneOf(Condition.class);
         FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.EXPIRE, at -> {
             for (Condition condition : Condition.values()) {
@@ -71,12 +71,12 @@ final class FieldExpiryCommands {
         if (conditions.size() > 1) {
             throw new CommandError("Multiple condition flags specified");
         }
-        FieldChanges changes = new FieldChanges(call, hash, end);
+        FieldChanges changes = new FieldChanges(call, hash, expiresAt);
         Reply replies = fields.replyToEach(call, name -> {
             Field field = hash.find(name);
             if (field == null) {
                 return ABSENT;
-            } else if (!conditions.stream().allMatch(condition -> condition.allows(field, end))) {
+            } else if (!conditions.stream().allMatch(condition -> condition.allows(field, expiresAt))) {
                 return Replies.ZERO;
             }
             changes.apply(name, field);
@@ -91,7 +91,7 @@ final class FieldExpiryCommands {
         FieldChanges changes = new FieldChanges(call, hash, Item.NEVER);
         Reply replies = FieldList.only(call).replyToEach(call, name -> {
             Field field = hash.find(name);
-            return field == null ? ABSENT : changes.apply(name, field) ? CHANGED : ENDLESS;
+            return field == null ? ABSENT : changes.apply(name, field) ? CHANGED : NO_EXPIRY;
         });
         changes.save();
         return replies;
@@ -106,7 +106,7 @@ final class FieldExpiryCommands {
             if (field == null) {
                 return ABSENT;
             }
-            return field.expires() ? Reply.number(Math.ceilDiv(field.expiresAt() - fromMillis, unitMillis)) : ENDLESS;
+            return field.expires() ? Reply.number(Math.ceilDiv(field.expiresAt() - fromMillis, unitMillis)) : NO_EXPIRY;
         });
     }
 }

@@ -104,6 +104,6 @@ record FieldList(int from, int to) {
             replies.add(reply.apply(call.request().at(i)));
             call.keys().gather(Replies.weightOf(replies.getLast()));
         }
-        return new Reply.Listing(replies);
+        return new Reply.Array(replies);
     }
 }

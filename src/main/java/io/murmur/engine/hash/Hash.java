@@ -39,7 +39,7 @@ public final class Hash {
     }
 
     private static final Comparator<Named> BY_AGE =
-            Comparator.comparingLong(one -> one.field().number());
+            Comparator.comparingLong(entry -> entry.field().number());
 
     private final Workspace keys;
     private final Elements elements;
@@ -91,10 +91,10 @@ public final class Hash {
     public boolean put(byte[] name, byte[] value, long expiresAt) {
         byte[] element = HashedNames.of(name);
         Field before = stored(element);
-        long expiredAt = before == null ? Item.NEVER : before.expiresAt();
+        long previousExpiry = before == null ? Item.NEVER : before.expiresAt();
         if (expiresAt != Item.NEVER
-                && expiresAt != expiredAt
-                && !keys.surroundings().mayExpireFields()) {
+                && expiresAt != previousExpiry
+                && !keys.environment().mayExpireFields()) {
             throw new CommandError(
                     "NOTSUPPORTED",
                     "not all members of the cluster support hash fields that expire; upgrade all of them first");
@@ -102,7 +102,7 @@ public final class Hash {
         boolean isNew = before == null || !isLive(before);
         long number = before == null || isNew ? takeNumber() : before.number();
         elements.put(element, new Field(number, expiresAt, Value.ofOwned(value)).encoded());
-        index.change(element, expiredAt, expiresAt);
+        index.change(element, previousExpiry, expiresAt);
         return isNew;
     }
 
@@ -146,9 +146,9 @@ public final class Hash {
     /// [Workspace#gather].
     public List<Named> all() {
         List<Named> all = new ArrayList<>();
-        allMatch(one -> {
-            keys.gather((long) one.name().length() + one.field().value().length());
-            return all.add(one);
+        allMatch(entry -> {
+            keys.gather((long) entry.name().length() + entry.field().value().length());
+            return all.add(entry);
         });
         all.sort(BY_AGE);
         return all;
@@ -157,8 +157,8 @@ public final class Hash {
     /// Returns whether all fields pass a test. The fields are tested in storage order.
     public boolean allMatch(Predicate<Named> test) {
         return elements.visit(index.size(), elements.size(), false, (_, stored) -> {
-            Named one = Named.of(stored);
-            return !isLive(one.field()) || test.test(one);
+            Named entry = Named.of(stored);
+            return !isLive(entry.field()) || test.test(entry);
         });
     }
 
@@ -166,7 +166,7 @@ public final class Hash {
     List<Named> among(List<Element> stored) {
         return stored.stream()
                 .map(Named::of)
-                .filter(one -> isLive(one.field()))
+                .filter(entry -> isLive(entry.field()))
                 .sorted(BY_AGE)
                 .toList();
     }
@@ -189,10 +189,10 @@ public final class Hash {
             return rank;
         });
         long[] next = {0};
-        allMatch(one -> {
+        allMatch(entry -> {
             if (drawn.containsKey(next[0])) {
-                keys.gather((long) one.name().length() + one.field().value().length());
-                drawn.put(next[0], one);
+                keys.gather((long) entry.name().length() + entry.field().value().length());
+                drawn.put(next[0], entry);
             }
             next[0]++;
             return true;

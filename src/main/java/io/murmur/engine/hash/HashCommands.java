@@ -1,6 +1,6 @@
 package io.murmur.engine.hash;
 
-import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.CollectionReplies;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.keyspace.CollectionType;
@@ -30,15 +30,15 @@ public final class HashCommands {
             return Replies.OK;
         });
         commands.put("HSETNX", call -> value(call) == null ? set(call) : Replies.ZERO);
-        commands.put("HGET", call -> Answers.orNull(value(call)));
+        commands.put("HGET", call -> CollectionReplies.orNull(value(call)));
         commands.put("HEXISTS", call -> Reply.number(value(call) == null ? 0 : 1));
         commands.put("HSTRLEN", HashCommands::length);
         commands.put("HMGET", HashCommands::getMany);
         commands.put("HDEL", HashCommands::delete);
         commands.put("HLEN", call -> Reply.number(hash(call).size()));
-        commands.put("HGETALL", call -> new Reply.Pairs(shown(hash(call).all(), true, true)));
-        commands.put("HKEYS", call -> new Reply.Listing(shown(hash(call).all(), true, false)));
-        commands.put("HVALS", call -> new Reply.Listing(shown(hash(call).all(), false, true)));
+        commands.put("HGETALL", call -> new Reply.Map(shown(hash(call).all(), true, true)));
+        commands.put("HKEYS", call -> new Reply.Array(shown(hash(call).all(), true, false)));
+        commands.put("HVALS", call -> new Reply.Array(shown(hash(call).all(), false, true)));
         commands.put("HINCRBY", HashCommands::add);
         commands.put("HINCRBYFLOAT", HashCommands::addReal);
         commands.put("HRANDFIELD", HashCommands::draw);
@@ -60,12 +60,12 @@ public final class HashCommands {
 
     private static List<Reply> shown(List<Hash.Named> fields, boolean withNames, boolean withValues) {
         List<Reply> shown = new ArrayList<>();
-        for (Hash.Named one : fields) {
+        for (Hash.Named entry : fields) {
             if (withNames) {
-                shown.add(Reply.bulk(one.name().bytes()));
+                shown.add(Reply.bulk(entry.name().bytes()));
             }
             if (withValues) {
-                shown.add(Reply.bulk(one.field().value().bytes()));
+                shown.add(Reply.bulk(entry.field().value().bytes()));
             }
         }
         return shown;
@@ -92,7 +92,7 @@ public final class HashCommands {
 
     private static Reply getMany(Invocation call) {
         Hash hash = hash(call);
-        return Answers.forEach(call, field -> Answers.orNull(hash.get(field)));
+        return CollectionReplies.forEach(call, field -> CollectionReplies.orNull(hash.get(field)));
     }
 
     private static Reply delete(Invocation call) {
@@ -112,7 +112,7 @@ public final class HashCommands {
         Hash hash = hash(call);
         long size = hash.size();
         Reply values = FieldList.only(call).replyToEach(call, name -> {
-            Reply value = Answers.orNull(hash.get(name));
+            Reply value = CollectionReplies.orNull(hash.get(name));
             hash.remove(name);
             return value;
         });
@@ -151,7 +151,7 @@ public final class HashCommands {
         long count = RandomElements.countOf(call.request(), "WITHVALUES");
         List<Hash.Named> drawn = hash(call).draw(count);
         return call.request().size() > 3
-                ? Answers.pairs(shown(drawn, true, true), call.client().isResp3())
-                : Answers.oneOrAll(call, shown(drawn, true, false));
+                ? CollectionReplies.pairs(shown(drawn, true, true), call.client().isResp3())
+                : CollectionReplies.oneOrAll(call, shown(drawn, true, false));
     }
 }

@@ -18,32 +18,32 @@ public final class HashPayload {
     private HashPayload() {}
 
     public static Content contentOf(Hash hash) {
-        SequencedMap<Value, Value> held = new LinkedHashMap<>();
+        SequencedMap<Value, Value> values = new LinkedHashMap<>();
         Map<Value, Long> expiresAt = new TreeMap<>();
-        for (Hash.Named one : hash.all()) {
-            held.put(one.name(), one.field().value());
-            if (one.field().expires()) {
-                expiresAt.put(one.name(), one.field().expiresAt());
+        for (Hash.Named entry : hash.all()) {
+            values.put(entry.name(), entry.field().value());
+            if (entry.field().expires()) {
+                expiresAt.put(entry.name(), entry.field().expiresAt());
             }
         }
         return expiresAt.isEmpty()
-                ? new Content.Elements(KeyType.HASH, held)
-                : new Content.ExpiringHash(held, expiresAt);
+                ? new Content.Elements(KeyType.HASH, values)
+                : new Content.ExpiringHash(values, expiresAt);
     }
 
     /// Returns the time at which the last field expires. The result is [Item#NEVER] unless the content is a hash in
     /// which every field has an expiry time.
     public static long lastExpiryOf(Content content) {
-        return content instanceof Content.ExpiringHash(var held, var expiresAt) && held.size() == expiresAt.size()
+        return content instanceof Content.ExpiringHash(var values, var expiresAt) && values.size() == expiresAt.size()
                 ? Collections.max(expiresAt.values())
                 : Item.NEVER;
     }
 
     /// Builds the hash without the fields that have expired. Returns an action that stores the hash under the key
     /// in argument 1.
-    public static Runnable prepare(Invocation call, SequencedMap<Value, Value> held, Map<Value, Long> expiresAt) {
+    public static Runnable prepare(Invocation call, SequencedMap<Value, Value> values, Map<Value, Long> expiresAt) {
         Hash hash = new Hash(call.keys(), Elements.replacing(call.keys(), call.key(1), CollectionType.HASH));
-        held.forEach((name, value) -> {
+        values.forEach((name, value) -> {
             long end = expiresAt.getOrDefault(name, Item.NEVER);
             if (end > call.keys().wallMillis()) {
                 hash.put(name.bytes(), value.bytes(), end);

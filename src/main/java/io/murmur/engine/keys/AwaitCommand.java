@@ -54,6 +54,6 @@ public final class AwaitCommand {
             }
         }
         call.keys().block(new Blocked(keys, request.number(1), request));
-        return Replies.NO_LISTING;
+        return Replies.NULL_ARRAY;
     }
 }

@@ -15,7 +15,7 @@ import io.murmur.resp.Request;
 final class ExpiryCommands {
 
     private static final Reply ONE = Reply.number(1);
-    private static final Reply ENDLESS = Reply.number(-1);
+    private static final Reply NO_EXPIRY = Reply.number(-1);
     private static final Reply ABSENT = Reply.number(-2);
     private static final long MILLIS_PER_SECOND = 1_000;
 
@@ -74,13 +74,13 @@ final class ExpiryCommands {
 
     private static Reply expire(Invocation call, Expiry unit) {
         Conditions conditions = Conditions.parse(call.request());
-        long end = unit.endAt(call, 2);
+        long end = unit.timeAt(call, 2);
         Key key = call.key(1);
         Item item = call.keys().find(key);
         if (item == null || !conditions.allow(item, end)) {
             return Replies.ZERO;
         }
-        call.setEnd(key, end);
+        call.setExpiry(key, end);
         return ONE;
     }
 
@@ -90,7 +90,7 @@ final class ExpiryCommands {
         if (item == null || !item.expires()) {
             return Replies.ZERO;
         }
-        call.setEnd(key, Item.NEVER);
+        call.setExpiry(key, Item.NEVER);
         return ONE;
     }
 
@@ -99,7 +99,7 @@ final class ExpiryCommands {
         if (item == null) {
             return ABSENT;
         } else if (!item.expires()) {
-            return ENDLESS;
+            return NO_EXPIRY;
         }
         long millis = item.expiresAt() - (fromNow ? call.keys().wallMillis() : 0);
         return Reply.number((millis + unitMillis / 2) / unitMillis);

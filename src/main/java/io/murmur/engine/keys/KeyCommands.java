@@ -112,7 +112,7 @@ public final class KeyCommands {
             return Replies.ZERO;
         }
         call.keys().putCopy(from, to, item);
-        call.keys().tell(Notice.GENERIC, "copy_to", to);
+        call.keys().emitEvent(Notice.GENERIC, "copy_to", to);
         return ONE;
     }
 
@@ -133,7 +133,7 @@ public final class KeyCommands {
 
     private static int databaseAt(Invocation call, int index) {
         long database = call.request().number(index);
-        if (database < 0 || database >= call.keys().surroundings().databases()) {
+        if (database < 0 || database >= call.keys().environment().databases()) {
             throw new CommandError("DB index is out of range");
         }
         return (int) database;
@@ -142,7 +142,7 @@ public final class KeyCommands {
     private static void moveKey(Invocation call, Key from, Key to, String event) {
         call.keys().move(from, to);
         StoredString.splitIfLarge(call.keys(), to);
-        call.keys().tell(Notice.GENERIC, event + "_from", from);
-        call.keys().tell(Notice.GENERIC, event + "_to", to);
+        call.keys().emitEvent(Notice.GENERIC, event + "_from", from);
+        call.keys().emitEvent(Notice.GENERIC, event + "_to", to);
     }
 }

@@ -59,12 +59,12 @@ public final class ListingCommands {
     }
 
     private static Reply names(List<Key> keys) {
-        return new Reply.Listing(
+        return new Reply.Array(
                 keys.stream().map(key -> Reply.bulk(key.name())).toList());
     }
 
     private static List<Key> matching(Invocation call, GlobPattern pattern) {
-        requireHere(call, pattern);
+        requireAllKeysLocal(call, pattern);
         List<Key> found = new ArrayList<>();
         walk(call, 0, PAGE_ROWS, (key, item) -> {
             if (call.keys().hasListed(key, item) && matches(call, pattern, key)) {
@@ -77,7 +77,7 @@ public final class ListingCommands {
     }
 
     private static Reply randomKey(Invocation call) {
-        requireHere(call, ANY);
+        requireAllKeysLocal(call, ANY);
         List<Key> found = new ArrayList<>();
         BiPredicate<Key, Item> untilFound = (key, item) -> !(call.keys().hasListed(key, item) && found.add(key));
         walk(call, call.keys().random().nextLong(), COUNT_DEFAULT, untilFound);
@@ -92,7 +92,7 @@ public final class ListingCommands {
         if (request.size() > 2 || (request.size() == 2 && !request.is(1, "SYNC") && !request.is(1, "ASYNC"))) {
             throw Invocation.syntaxError();
         }
-        requireHere(call, ANY);
+        requireAllKeysLocal(call, ANY);
         List<Key> found = new ArrayList<>();
         int databases = isAll ? Key.ALL_DATABASES : 1 << call.database();
         walk(call.keys(), databases, 0, PAGE_ROWS, (key, _) -> {
@@ -112,7 +112,7 @@ public final class ListingCommands {
         long next = 0;
         for (var row : page.entrySet()) {
             Item item = row.getValue();
-            if (item != null && !keys.surroundings().isReserved(row.getKey())) {
+            if (item != null && !keys.environment().isReserved(row.getKey())) {
                 keys.discard(row.getKey(), item);
                 deleted++;
             }
@@ -123,14 +123,14 @@ public final class ListingCommands {
             }
         }
         return next == 0
-                ? Reply.listing(Reply.number(deleted))
-                : Reply.listing(Reply.number(deleted), Reply.number(next));
+                ? Reply.array(Reply.number(deleted))
+                : Reply.array(Reply.number(deleted), Reply.number(next));
     }
 
     /// Aborts the command unless this partition has all keys that can match the pattern. Otherwise the client would
     /// mistake a partial result for a complete one.
-    private static void requireHere(Invocation call, GlobPattern pattern) {
-        if (!call.keys().surroundings().holdsAllWith(Key.in(call.database(), pattern.prefix()))) {
+    private static void requireAllKeysLocal(Invocation call, GlobPattern pattern) {
+        if (!call.keys().environment().holdsAllWith(Key.in(call.database(), pattern.prefix()))) {
             throw new Aborted(
                     "CROSSSLOT",
                     "in a script or transaction " + call.name().toUpperCase(Locale.ROOT)
@@ -191,19 +191,19 @@ public final class ListingCommands {
         }
 
         Reply run() {
-            requireHere(call, pattern);
+            requireAllKeysLocal(call, pattern);
             walk(call, cursor << CURSOR_SHIFT, 1 + (int) Math.min(rowsLeft, PAGE_ROWS), this::take);
-            return Reply.listing(Reply.bulk(Long.toString(next)), names(found));
+            return Reply.array(Reply.bulk(Long.toString(next)), names(found));
         }
 
         private boolean take(Key key, Item item) {
-            long place = key.hash() >>> CURSOR_SHIFT;
+            long keyCursor = key.hash() >>> CURSOR_SHIFT;
             // Keys with the same cursor value must be returned in the same page.
-            if (rowsLeft-- <= 0 && place != cursor) {
-                next = place;
+            if (rowsLeft-- <= 0 && keyCursor != cursor) {
+                next = keyCursor;
                 return false;
             }
-            cursor = place;
+            cursor = keyCursor;
             if (call.keys().hasListed(key, item)
                     && matches(call, pattern, key)
                     && (type == null || type.equalsIgnoreCase(item.content().typeName()))) {

@@ -41,7 +41,7 @@ final class ObjectCommands {
     private static String encodingOf(Invocation call, Item item) {
         if (!(item.content() instanceof Content.Head(var type, _))) {
             byte[] text = item.content().value().bytes();
-            return Members.isWhole(text) ? "int" : text.length <= EMBEDDED_BYTES_MAX ? "embstr" : "raw";
+            return Members.isInteger(text) ? "int" : text.length <= EMBEDDED_BYTES_MAX ? "embstr" : "raw";
         }
         Elements elements = Elements.of(call.keys(), call.key(2), type);
         return switch (type) {
@@ -49,9 +49,9 @@ final class ObjectCommands {
             case STREAM -> "stream";
             case STRING -> "raw";
             case SET ->
-                areFew(elements, PACKED_ELEMENTS_MAX, one -> Members.isWhole(HashedNames.memberOf(one)))
+                isSmall(elements, PACKED_ELEMENTS_MAX, one -> Members.isInteger(HashedNames.memberOf(one)))
                         ? "intset"
-                        : areFew(
+                        : isSmall(
                                         elements,
                                         PACKED_MEMBERS_MAX,
                                         one -> HashedNames.memberOf(one).length <= PACKED_BYTES_MAX)
@@ -63,7 +63,7 @@ final class ObjectCommands {
                 yield !isPacked ? "hashtable" : item.fields().hasAny() ? "listpackex" : "listpack";
             }
             case SORTED_SET ->
-                areFew(
+                isSmall(
                                 elements,
                                 2 * PACKED_MEMBERS_MAX,
                                 one -> Ranking.scored(one).member().length() <= PACKED_BYTES_MAX)
@@ -73,7 +73,7 @@ final class ObjectCommands {
     }
 
     /// Returns whether the collection has at most `max` elements, and all of them satisfy `fits`.
-    private static boolean areFew(Elements elements, int max, Predicate<Element> fits) {
+    private static boolean isSmall(Elements elements, int max, Predicate<Element> fits) {
         return elements.size() <= max && elements.visit(0, elements.size(), false, (_, one) -> fits.test(one));
     }
 
@@ -81,7 +81,7 @@ final class ObjectCommands {
     /// from Redis for a list near the limit.
     private static boolean isPackedList(Elements list) {
         long[] bytes = {0};
-        return areFew(list, PACKED_LIST_BYTES_MAX / PACKED_ELEMENT_BYTES, one -> {
+        return isSmall(list, PACKED_LIST_BYTES_MAX / PACKED_ELEMENT_BYTES, one -> {
             bytes[0] += PACKED_ELEMENT_BYTES + one.value().length;
             return bytes[0] <= PACKED_LIST_BYTES_MAX;
         });

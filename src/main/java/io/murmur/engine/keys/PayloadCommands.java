@@ -74,23 +74,23 @@ final class PayloadCommands {
         Workspace keys = call.keys();
         Key key = call.key(1);
         RestoreOptions options = RestoreOptions.of(call.request());
-        if (options.hasBothOfEviction()) {
+        if (options.hasBothEvictionOptions()) {
             throw Invocation.syntaxError();
         } else if (!options.replaces() && keys.has(key)) {
             throw new CommandError("BUSYKEY", "Target key name already exists.");
         }
-        long end = options.endOf(call.request(), keys.wallMillis(), Item.NEVER);
-        int room = Math.clamp(keys.gatherableBytes(), 0, Integer.MAX_VALUE);
+        long expiresAt = options.expiryOf(call.request(), keys.wallMillis(), Item.NEVER);
+        int bytesMax = Math.clamp(keys.gatherableBytes(), 0, Integer.MAX_VALUE);
         Content content =
-                DumpReader.readAnyType(call.request().at(3), new DumpLimits(room, room / Workspace.OVERHEAD_BYTES));
+                DumpReader.readAnyType(call.request().at(3), new DumpLimits(bytesMax, bytesMax / Workspace.OVERHEAD_BYTES));
         Runnable store = prepare(call, content);
-        if (Math.min(end, HashPayload.lastExpiryOf(content)) <= keys.wallMillis()) {
+        if (Math.min(expiresAt, HashPayload.lastExpiryOf(content)) <= keys.wallMillis()) {
             call.delete(key);
         } else {
             keys.delete(key);
             store.run();
-            keys.setEnd(key, end);
-            keys.tell(Notice.GENERIC, "restore", key);
+            keys.setExpiry(key, expiresAt);
+            keys.emitEvent(Notice.GENERIC, "restore", key);
         }
         return Replies.OK;
     }
@@ -100,7 +100,7 @@ final class PayloadCommands {
     private static Runnable prepare(Invocation call, Content content) {
         return switch (content) {
             case Content.Text(var value) -> {
-                call.requireRoom(value.length());
+                call.checkStringLength(value.length());
                 yield () -> StoredString.put(call.keys(), call.key(1), value.bytes(), Item.NEVER);
             }
             case Content.Items(var items) -> {
@@ -113,7 +113,7 @@ final class PayloadCommands {
             case Content.ExpiringHash(var held, var expiresAt) -> HashPayload.prepare(call, held, expiresAt);
             case Content.Elements(var type, var held) -> filled(call, type, held)::save;
             case StreamContent stream -> StreamPayload.prepare(call.keys(), empty(call, CollectionType.STREAM), stream);
-            case Content.Unserved(var what) ->
+            case Content.Unsupported(var what) ->
                 throw new CommandError("NOTSUPPORTED", "the payload holds " + what + ", which Murmur does not keep");
         };
     }

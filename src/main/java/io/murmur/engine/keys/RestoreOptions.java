@@ -7,8 +7,8 @@ import io.murmur.resp.Request;
 /// The options of `RESTORE`: `[REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]`. The last two concern eviction,
 /// and have no effect.
 ///
-/// @param hasBothOfEviction whether both `IDLETIME` and `FREQ` were given, which Redis rejects
-public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBothOfEviction) {
+/// @param hasBothEvictionOptions whether both `IDLETIME` and `FREQ` were given, which Redis rejects
+public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBothEvictionOptions) {
     private static final int FREQUENCY_MAX = 255;
 
     public static RestoreOptions of(Request request) {
@@ -23,10 +23,10 @@ public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBo
             } else if (request.is(at, "ABSTTL")) {
                 isAbsolute = true;
             } else if (hasNumber && request.is(at, "IDLETIME")) {
-                upTo(Long.MAX_VALUE, request.number(++at), "Invalid IDLETIME value, must be >= 0");
+                requireInRange(Long.MAX_VALUE, request.number(++at), "Invalid IDLETIME value, must be >= 0");
                 hasIdleTime = true;
             } else if (hasNumber && request.is(at, "FREQ")) {
-                upTo(FREQUENCY_MAX, request.number(++at), "Invalid FREQ value, must be >= 0 and <= 255");
+                requireInRange(FREQUENCY_MAX, request.number(++at), "Invalid FREQ value, must be >= 0 and <= 255");
                 hasFrequency = true;
             } else {
                 throw Invocation.syntaxError();
@@ -36,14 +36,14 @@ public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBo
     }
 
     /// Returns the expiry time of the key in wall-clock milliseconds, or `never` if the key does not expire.
-    public long endOf(Request request, long nowMillis, long never) {
-        long ttl = upTo(Long.MAX_VALUE / 2 - 1, request.number(2), "Invalid TTL value, must be >= 0");
+    public long expiryOf(Request request, long nowMillis, long never) {
+        long ttl = requireInRange(Long.MAX_VALUE / 2 - 1, request.number(2), "Invalid TTL value, must be >= 0");
         return ttl == 0 ? never : isAbsolute ? ttl : nowMillis + ttl;
     }
 
-    private static long upTo(long max, long number, String complaint) {
+    private static long requireInRange(long max, long number, String errorMessage) {
         if (number < 0 || number > max) {
-            throw new CommandError(complaint);
+            throw new CommandError(errorMessage);
         }
         return number;
     }

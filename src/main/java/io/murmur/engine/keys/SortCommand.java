@@ -1,6 +1,6 @@
 package io.murmur.engine.keys;
 
-import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.CollectionReplies;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Content;
@@ -35,7 +35,7 @@ final class SortCommand {
             .thenComparing(one -> Objects.requireNonNullElse(one.text(), Value.EMPTY));
 
     private final Invocation call;
-    private final List<SortPattern> shown = new ArrayList<>();
+    private final List<SortPattern> getPatterns = new ArrayList<>();
 
     private SortPattern by = SortPattern.ELEMENT;
     private boolean sorts = true;
@@ -62,7 +62,7 @@ final class SortCommand {
                 sortBy(SortPattern.of(request.at(++at)));
             } else if (call.hasOption(at, "GET", 1)) {
                 requireAllKeys("GET");
-                shown.add(SortPattern.of(request.at(++at)));
+                getPatterns.add(SortPattern.of(request.at(++at)));
             } else {
                 throw Invocation.syntaxError();
             }
@@ -87,18 +87,18 @@ final class SortCommand {
     }
 
     Reply run() {
-        List<Reply> answers = new ArrayList<>();
+        List<Reply> replies = new ArrayList<>();
         for (byte[] element : chosen()) {
-            if (shown.isEmpty()) {
-                answers.add(Reply.bulk(element));
+            if (getPatterns.isEmpty()) {
+                replies.add(Reply.bulk(element));
             }
-            shown.forEach(pattern -> answers.add(Answers.orNull(pattern.lookUp(call, element))));
+            getPatterns.forEach(pattern -> replies.add(CollectionReplies.orNull(pattern.lookUp(call, element))));
         }
         if (target == null) {
-            return new Reply.Listing(answers);
+            return new Reply.Array(replies);
         }
         Elements list = Elements.replacing(call.keys(), target, CollectionType.LIST);
-        answers.forEach(one ->
+        replies.forEach(one ->
                 list.insert(list.size(), one instanceof Reply.Bulk bulk ? bulk.bytes() : Value.EMPTY.bytes()));
         list.save("sortstore");
         return Reply.number(list.size());

@@ -9,8 +9,8 @@ public final class Aborted extends RuntimeException {
 
     private final String code;
 
-    public Aborted(String code, String sentence) {
-        super(sentence, null, false, false);
+    public Aborted(String code, String message) {
+        super(message, null, false, false);
         this.code = code;
     }
 

@@ -156,7 +156,7 @@ final class Chunks {
         elements.setAttributes(encode(length));
         elements.save();
         if (expiresAt != Item.NEVER) {
-            keys.setEnd(elements.key(), expiresAt);
+            keys.setExpiry(elements.key(), expiresAt);
         }
     }
 }

@@ -13,17 +13,17 @@ public enum CollectionType {
     /// A large string, whose elements are [Chunks].
     STRING("string", Notice.TEXT);
 
-    private final String shown;
+    private final String typeName;
     private final char letter;
 
-    CollectionType(String shown, char letter) {
-        this.shown = shown;
+    CollectionType(String typeName, char letter) {
+        this.typeName = typeName;
         this.letter = letter;
     }
 
     /// Returns the name that `TYPE` replies with.
-    public String shown() {
-        return shown;
+    public String typeName() {
+        return typeName;
     }
 
     /// Returns the letter of the type's class of keyspace events. The same letter identifies the type on disk.

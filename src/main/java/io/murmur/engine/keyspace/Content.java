@@ -37,7 +37,7 @@ public sealed interface Content {
     record Head(CollectionType type, Value value) implements Content {
         @Override
         public String typeName() {
-            return type.shown();
+            return type.typeName();
         }
 
         @Override

@@ -127,7 +127,7 @@ public final class Elements {
         while (!page.isLeaf()) {
             page = read(page.children.get(page.childOf(name)));
         }
-        int at = page.placeOf(name);
+        int at = page.indexOf(name);
         return at < 0 ? null : page.elements.get(at).value();
     }
 
@@ -142,7 +142,7 @@ public final class Elements {
             }
             page = read(page.children.get(at));
         }
-        int at = page.placeOf(name);
+        int at = page.indexOf(name);
         return rank + (at < 0 ? -1 - at : at);
     }
 
@@ -179,22 +179,22 @@ public final class Elements {
     private boolean visit(Page page, long first, long from, long to, boolean isBackward, Visitor visitor) {
         long edge = isBackward ? first + page.count() : first;
         int parts = page.elements.size() + page.children.size();
-        boolean goesOn = true;
-        for (int i = 0; goesOn && i < parts; i++) {
+        boolean continues = true;
+        for (int i = 0; continues && i < parts; i++) {
             int at = isBackward ? parts - 1 - i : i;
             long count = page.isLeaf() ? 1 : page.children.countAt(at);
             long start = isBackward ? edge - count : edge;
             edge += isBackward ? -count : count;
             if (start < to && start + count > from) {
-                goesOn = page.isLeaf()
-                        ? show(start, page.elements.get(at), visitor)
+                continues = page.isLeaf()
+                        ? visitElement(start, page.elements.get(at), visitor)
                         : visit(read(page.children.get(at)), start, from, to, isBackward, visitor);
             }
         }
-        return goesOn;
+        return continues;
     }
 
-    private boolean show(long rank, Element element, Visitor visitor) {
+    private boolean visitElement(long rank, Element element, Visitor visitor) {
         keys.spend(VISIT_STEPS + element.bytes() / VISITED_BYTES_PER_STEP);
         return visitor.take(rank, element);
     }
@@ -206,12 +206,12 @@ public final class Elements {
     }
 
     private double bytesBelow(Page page, long samples) {
-        int looks = (int) Math.min(samples, page.children.size());
+        int sampled = (int) Math.min(samples, page.children.size());
         double bytes = (double) page.bytes();
         long count = page.elements.size();
-        for (int i = 0; i < looks; i++) {
-            Page.Child child = page.children.get(i * page.children.size() / looks);
-            bytes += bytesBelow(read(child), samples / looks);
+        for (int i = 0; i < sampled; i++) {
+            Page.Child child = page.children.get(i * page.children.size() / sampled);
+            bytes += bytesBelow(read(child), samples / sampled);
             count += child.count;
         }
         return bytes * page.count() / count;
@@ -260,7 +260,7 @@ public final class Elements {
         if (!page.isLeaf()) {
             int at = page.childOf(element.name());
             Page below = read(page.children.get(at));
-            int place = below.hasLongElement() ? below.placeOf(element.name()) : 0;
+            int place = below.hasLongElement() ? below.indexOf(element.name()) : 0;
             if (place < 0) {
                 page.addLeafBeside(at, below, element, place == -1);
             } else {
@@ -269,7 +269,7 @@ public final class Elements {
             }
             return;
         }
-        int at = page.placeOf(element.name());
+        int at = page.indexOf(element.name());
         if (at < 0) {
             page.elements.add(-1 - at, element);
         } else {
@@ -392,7 +392,7 @@ public final class Elements {
                 if (child.count == 0) {
                     free(page.children.remove(at), page.height - 1);
                 }
-                keys.requireRoom(unsavedBytes);
+                keys.checkChangeLimit(unsavedBytes);
             }
         }
         for (int at = page.children.size() - 1; hasChanged && at > 0; at--) {
@@ -409,7 +409,7 @@ public final class Elements {
         Page.Child second = parent.children.get(at);
         boolean isSparse = (first.isChanged && read(first).isSparse())
                 || (second.isChanged && read(second).isSparse());
-        if (isSparse && read(first).hasRoomFor(read(second))) {
+        if (isSparse && read(first).canMergeWith(read(second))) {
             change(first).join(second.from, change(second));
             first.count += second.count;
             freed.add(new Freed(parent.children.remove(at).number, false));
@@ -428,7 +428,7 @@ public final class Elements {
 
     private void finishChange() {
         keys.spend(CHANGE_STEPS);
-        keys.requireRoom(unsavedBytes);
+        keys.checkChangeLimit(unsavedBytes);
         while (root.isOverfullRoot()) {
             Page above = new Page(root.height + 1);
             above.children.add(0, new Page.Child(NOTHING, root));
@@ -456,8 +456,8 @@ public final class Elements {
         }
         freed.clear();
         unsavedBytes = 0;
-        boolean stays = size() > 0 || type == CollectionType.STREAM || type == CollectionType.STRING;
-        if (stays || exists) {
+        boolean keepsKey = size() > 0 || type == CollectionType.STREAM || type == CollectionType.STRING;
+        if (keepsKey || exists) {
             pages.writeBelow(root);
             Item item =
                     new Item(new Content.Head(type, Value.ofOwned(root.encoded(attributes))), expiresAt, fieldExpiry);
@@ -467,12 +467,12 @@ public final class Elements {
                 keys.put(key, item);
             }
             for (String event : events) {
-                keys.tell(type.letter(), event, key);
+                keys.emitEvent(type.letter(), event, key);
             }
         }
-        if (!stays && keys.delete(key)) {
-            keys.tell(Notice.GENERIC, "del", key);
+        if (!keepsKey && keys.delete(key)) {
+            keys.emitEvent(Notice.GENERIC, "del", key);
         }
-        exists = stays;
+        exists = keepsKey;
     }
 }

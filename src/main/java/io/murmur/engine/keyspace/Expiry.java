@@ -44,7 +44,7 @@ public enum Expiry {
 
     /// Converts the number in argument `index` to an expiry time in wall-clock milliseconds. The result may be in
     /// the past.
-    public long endAt(Invocation call, int index) {
+    public long timeAt(Invocation call, int index) {
         long number = call.request().number(index);
         long from = isFromNow ? call.keys().wallMillis() : 0;
         if (number > Long.MAX_VALUE / millis
@@ -56,24 +56,24 @@ public enum Expiry {
         return Math.min(from + number * millis, Item.NEVER - 1);
     }
 
-    /// Parses an expiry time like [#endAt], for a command that writes a value. The number must be positive.
-    public long endOfValueAt(Invocation call, int index) {
+    /// Parses an expiry time like [#timeAt], for a command that writes a value. The number must be positive.
+    public long valueExpiryAt(Invocation call, int index) {
         if (call.request().number(index) <= 0) {
             throw invalid(call);
         }
-        return endAt(call, index);
+        return timeAt(call, index);
     }
 
-    /// Parses an expiry time like [#endAt], for a hash field. The number must not be negative.
-    public long endOfFieldAt(Invocation call, int index) {
+    /// Parses an expiry time like [#timeAt], for a hash field. The number must not be negative.
+    public long fieldExpiryAt(Invocation call, int index) {
         if (call.request().number(index) < 0) {
             throw new CommandError("invalid expire time, must be >= 0");
         }
-        long end = endAt(call, index);
-        if (end > FIELD_MILLIS_MAX) {
+        long expiresAt = timeAt(call, index);
+        if (expiresAt > FIELD_MILLIS_MAX) {
             throw invalid(call);
         }
-        return end;
+        return expiresAt;
     }
 
     private static CommandError invalid(Invocation call) {

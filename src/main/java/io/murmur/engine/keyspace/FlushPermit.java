@@ -38,7 +38,7 @@ public final class FlushPermit {
     ///
     /// @throws Aborted if it is not
     public static void require(Workspace keys, int databases) {
-        if (keys.surroundings().hasOtherNamespaces() && !keys.mayFlush(databases)) {
+        if (keys.environment().hasOtherNamespaces() && !keys.mayFlush(databases)) {
             throw new Aborted(CODE, REFUSED + nameOf(databases));
         }
     }
@@ -49,14 +49,14 @@ public final class FlushPermit {
 
     /// Returns the databases for which a leader has rejected a flush because it had no permit. Returns 0 for any
     /// other reply.
-    public static int missedIn(Reply reply) {
-        if (!(reply instanceof Reply.Failure(var code, var sentence)) || !code.equals(CODE)) {
+    public static int deniedDatabases(Reply reply) {
+        if (!(reply instanceof Reply.Failure(var code, var message)) || !code.equals(CODE)) {
             return 0;
         }
         return IntStream.concat(
                         IntStream.of(Key.ALL_DATABASES),
                         IntStream.range(0, Key.DATABASES).map(database -> 1 << database))
-                .filter(databases -> sentence.equals(REFUSED + nameOf(databases)))
+                .filter(databases -> message.equals(REFUSED + nameOf(databases)))
                 .findFirst()
                 .orElse(0);
     }

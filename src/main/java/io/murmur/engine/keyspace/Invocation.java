@@ -42,7 +42,7 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         }
         Key key = Key.in(database, name);
         if (!keys.holds(key)) {
-            if (keys.surroundings().isReserved(key)) {
+            if (keys.environment().isReserved(key)) {
                 throw new Aborted(
                         "TRYAGAIN",
                         "the namespace of a key is being added or changed; nothing was done, try again in a moment");
@@ -55,8 +55,8 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     }
 
     private String whyNotHeld(Key key) {
-        String namespace = keys.surroundings().namespaceOf(key);
-        if (!keys.surroundings().commitsWith(key)) {
+        String namespace = keys.environment().namespaceOf(key);
+        if (!keys.environment().commitsWith(key)) {
             return "is in another namespace or slot than the command runs in; its namespace is " + namespace;
         } else if (name().startsWith("sort")) {
             return "is in another slot; in the namespace " + namespace + " SORT cannot read such keys with BY or GET";
@@ -102,15 +102,15 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     public void change(Key key, byte[] text, String event) {
         Item before = keys.find(key);
         StoredString.put(keys, key, text, before == null ? Item.NEVER : before.expiresAt());
-        keys.tell(Notice.TEXT, event, key);
+        keys.emitEvent(Notice.TEXT, event, key);
     }
 
     /// Sets a key to a string with the given expiry time, whatever type the key held before.
-    public void set(Key key, byte[] text, long end) {
-        StoredString.put(keys, key, text, end);
-        keys.tell(Notice.TEXT, "set", key);
-        if (end != Item.NEVER) {
-            keys.tell(Notice.GENERIC, "expire", key);
+    public void set(Key key, byte[] text, long expiresAt) {
+        StoredString.put(keys, key, text, expiresAt);
+        keys.emitEvent(Notice.TEXT, "set", key);
+        if (expiresAt != Item.NEVER) {
+            keys.emitEvent(Notice.GENERIC, "expire", key);
         }
     }
 
@@ -120,25 +120,25 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     public boolean delete(Key key) {
         boolean existed = keys.delete(key);
         if (existed) {
-            keys.tell(Notice.GENERIC, "del", key);
+            keys.emitEvent(Notice.GENERIC, "del", key);
         }
         return existed;
     }
 
     /// Changes the expiry time of an existing key, and publishes the keyspace event. A time in the past deletes the
     /// key.
-    public void setEnd(Key key, long end) {
-        if (keys.hasReached(end)) {
+    public void setExpiry(Key key, long expiresAt) {
+        if (keys.hasReached(expiresAt)) {
             delete(key);
         } else {
             StoredString.splitIfLarge(keys, key);
-            keys.setEnd(key, end);
-            keys.tell(Notice.GENERIC, end == Item.NEVER ? "persist" : "expire", key);
+            keys.setExpiry(key, expiresAt);
+            keys.emitEvent(Notice.GENERIC, expiresAt == Item.NEVER ? "persist" : "expire", key);
         }
     }
 
     /// Checks that a string of this length may be created.
-    public void requireRoom(long length) {
+    public void checkStringLength(long length) {
         if (length > valueBytesMax) {
             throw tooLongError();
         }
@@ -148,12 +148,12 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         return new CommandError("string exceeds maximum allowed size (proto-max-bulk-len)");
     }
 
-    /// Parses the integer in argument `index`. Throws an error with the message `otherwise` if it is invalid or
+    /// Parses the integer in argument `index`. Throws an error with the message `errorMessage` if it is invalid or
     /// less than `min`.
-    public long atLeast(long min, int index, String otherwise) {
-        long number = request.number(index, otherwise);
+    public long atLeast(long min, int index, String errorMessage) {
+        long number = request.number(index, errorMessage);
         if (number < min) {
-            throw new CommandError(otherwise);
+            throw new CommandError(errorMessage);
         }
         return number;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// leaf is written, the bytes of unchanged elements are copied from the stored row.
 final class LeafElements extends AbstractList<Element> implements RandomAccess {
 
-    private static final int[] NO_PLACES = {};
+    private static final int[] NO_OFFSETS = {};
     private static final Element[] NO_ELEMENTS = {};
 
     /// Elements above this size are decoded immediately. Such an element is then copied only once, however often it
@@ -25,9 +25,9 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
     /// The stored row from which the elements were read.
     private byte[] row = Value.EMPTY.bytes();
     /// The offset of each element in the row. The offset is not used for an element that is in [#decoded].
-    private int[] starts = NO_PLACES;
+    private int[] starts = NO_OFFSETS;
 
-    private int[] ends = NO_PLACES;
+    private int[] ends = NO_OFFSETS;
     /// The decoded elements. An entry is null if the element exists only in the row.
     private @Nullable Element[] decoded = NO_ELEMENTS;
 

@@ -16,7 +16,7 @@ public final class Lookups {
     /// that leaders of earlier versions accept it.
     public static final Request UNCOUNTED = Request.of("ECHO", "KV.UNCOUNTED");
 
-    private final Surroundings surroundings;
+    private final CommandEnvironment environment;
     private boolean isCounting;
     private @Nullable Key last;
     private int hits;
@@ -24,13 +24,13 @@ public final class Lookups {
     private int expired;
     private boolean hasExpiredFields;
 
-    Lookups(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    Lookups(CommandEnvironment environment) {
+        this.environment = environment;
     }
 
     /// Records the start of a command, which may be part of a transaction or script.
     public void begin(Request command) {
-        isCounting = surroundings.countsLookups(command);
+        isCounting = environment.countsLookups(command);
         if (!isCounting && command.size() == 2 && command.is(0, "ECHO") && command.is(1, "KV.UNCOUNTED")) {
             hits = 0;
             misses = 0;
@@ -68,7 +68,7 @@ public final class Lookups {
     /// Adds the counts to the statistics of the node. Call it at most once.
     public void report() {
         if (hits + misses + expired > 0) {
-            surroundings.counted(hits, misses, expired);
+            environment.counted(hits, misses, expired);
         }
     }
 }

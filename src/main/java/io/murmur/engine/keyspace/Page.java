@@ -21,7 +21,7 @@ final class Page {
     private static final int GROWTH_BYTES = 64;
 
     /// A page is merged with a neighbour when it falls below its limits divided by this number.
-    private static final int SPARSE_PART = 4;
+    private static final int SPARSE_DIVISOR = 4;
 
     /// The flag in the height byte of a row that says that [Corrections] follow the children.
     private static final int HAS_CORRECTIONS = 0x80;
@@ -106,19 +106,19 @@ final class Page {
     }
 
     boolean isSparse() {
-        return children.size() < CHILDREN_MAX / SPARSE_PART
-                && elements.size() < LEAF_ELEMENTS_MAX / SPARSE_PART
-                && bytes() < LEAF_BYTES_MAX / SPARSE_PART;
+        return children.size() < CHILDREN_MAX / SPARSE_DIVISOR
+                && elements.size() < LEAF_ELEMENTS_MAX / SPARSE_DIVISOR
+                && bytes() < LEAF_BYTES_MAX / SPARSE_DIVISOR;
     }
 
-    boolean hasRoomFor(Page other) {
+    boolean canMergeWith(Page other) {
         return children.size() + other.children.size() <= CHILDREN_MAX
                 && elements.size() + other.elements.size() <= LEAF_ELEMENTS_MAX
                 && bytes() + other.bytes() <= LEAF_BYTES_MAX;
     }
 
     /// Searches a leaf for a name. Returns its index, or `-1 - insertionPoint` if the name is absent.
-    int placeOf(byte[] name) {
+    int indexOf(byte[] name) {
         int from = 0;
         int to = elements.size();
         while (from < to) {

@@ -28,7 +28,7 @@ public record Pages(Workspace keys, Key owner) {
     private static final int CORRECTIONS_MAX = 6;
 
     private Key rowOf(long number) {
-        return keys.beside(owner, HiddenKeys.page(number));
+        return keys.inGroupOf(owner, HiddenKeys.page(number));
     }
 
     Page read(long number) {
@@ -69,7 +69,7 @@ public record Pages(Workspace keys, Key owner) {
     private @Nullable Corrections writeInner(Children siblings, int at) {
         Page.Child child = siblings.get(at);
         Corrections added = writeBelow(Objects.requireNonNull(child.page));
-        int limit = keys.surroundings().mayCorrectCounts() ? CORRECTIONS_MAX : 0;
+        int limit = keys.environment().mayCorrectCounts() ? CORRECTIONS_MAX : 0;
         if (added != null && child.corrections.size() + added.size() <= limit) {
             child.corrections = child.corrections.plus(added);
             return added.inParent(at);
@@ -84,15 +84,15 @@ public record Pages(Workspace keys, Key owner) {
         Page page = Objects.requireNonNull(child.page);
         byte[] bytes = page.encoded(Value.EMPTY.bytes());
         if (child.number == 0 || !Arrays.equals(bytes, page.stored)) {
-            child.number = child.number == 0 ? takeNumbers(1) + 1 : child.number;
+            child.number = child.number == 0 ? allocateNumbers(1) + 1 : child.number;
             keys.write(rowOf(child.number), Item.text(bytes));
             page.stored = bytes;
         }
     }
 
     /// Allocates `count` page numbers, and returns the number before the first of them.
-    public long takeNumbers(long count) {
-        Key counter = keys.beside(owner, HiddenKeys.LAST_PAGE);
+    public long allocateNumbers(long count) {
+        Key counter = keys.inGroupOf(owner, HiddenKeys.LAST_PAGE);
         long last = numberIn(keys.find(counter));
         keys.write(counter, counterAt(last + count));
         return last;
@@ -127,7 +127,7 @@ public record Pages(Workspace keys, Key owner) {
             freeBelow(read(number));
             free(number, false);
         } else {
-            keys.write(keys.beside(owner, HiddenKeys.garbage(number)), GARBAGE);
+            keys.write(keys.inGroupOf(owner, HiddenKeys.garbage(number)), GARBAGE);
         }
     }
 
@@ -145,7 +145,7 @@ public record Pages(Workspace keys, Key owner) {
     }
 
     /// Returns whether the pages of both collections are in the same group.
-    boolean isBeside(Pages other) {
+    boolean isInSameGroupAs(Pages other) {
         return rowOf(0).equals(other.rowOf(0));
     }
 
@@ -167,7 +167,7 @@ public record Pages(Workspace keys, Key owner) {
         for (Page.Child child : parent.children.all()) {
             Page page = read(child.number);
             copyBelow(page, target);
-            child.number = target.takeNumbers(1) + 1;
+            child.number = target.allocateNumbers(1) + 1;
             keys.write(target.rowOf(child.number), Item.text(page.encoded(Value.EMPTY.bytes())));
         }
     }
@@ -200,10 +200,10 @@ public record Pages(Workspace keys, Key owner) {
                 .toList();
     }
 
-    /// Adds the rows below `parent` to `rows`. Returns the unused part of `room`, which is negative if the rows did
-    /// not fit.
-    private long gatherBelow(Page parent, long room, Map<Key, Item> rows) {
-        long left = room;
+    /// Adds the rows below `parent` to `rows`. Returns the unused part of `bytesLeft`, which is negative if the rows
+    /// did not fit.
+    private long gatherBelow(Page parent, long bytesLeft, Map<Key, Item> rows) {
+        long left = bytesLeft;
         for (int at = 0; at < parent.children.size() && left >= 0; at++) {
             long number = parent.children.get(at).number;
             Item row = itemOf(number);

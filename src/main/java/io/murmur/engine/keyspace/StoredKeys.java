@@ -48,8 +48,8 @@ public interface StoredKeys {
     }
 
     /// Returns whether a command may access a key.
-    default boolean holds(Key key, Surroundings surroundings) {
-        return surroundings.holds(key);
+    default boolean holds(Key key, CommandEnvironment environment) {
+        return environment.holds(key);
     }
 
     /// Returns whether the command is part of a cross-group transaction, which has lower limits.
@@ -66,7 +66,7 @@ public interface StoredKeys {
 
     /// Returns the key of a hidden row in the same group as `owner`. Each group numbers its own pages, so a command
     /// whose keys are in several groups needs this mapping.
-    default Key beside(Key owner, Key hidden) {
+    default Key inGroupOf(Key owner, Key hidden) {
         return hidden;
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A mutable view of the string of one key, which a command uses to read or change parts of it.
 ///
 /// A short string is stored in the row of its key. A large string is split into [Chunks], if the cluster [allows
-/// that][Surroundings#maySplitStrings]. Changes reach the workspace only in [#save].
+/// that][CommandEnvironment#maySplitStrings]. Changes reach the workspace only in [#save].
 public final class StoredString {
     /// The maximum length of a string, which is the same as in Redis.
     private static final int LENGTH_MAX = 512 << 20;
@@ -83,7 +83,7 @@ public final class StoredString {
     }
 
     private static boolean needsChunks(Workspace keys, byte[] text) {
-        return text.length > WHOLE_ROW_BYTES_MAX && keys.surroundings().maySplitStrings();
+        return text.length > WHOLE_ROW_BYTES_MAX && keys.environment().maySplitStrings();
     }
 
     /// Splits a large string that an earlier release has stored in one row. Call this method when that row is about
@@ -160,7 +160,7 @@ public final class StoredString {
     ///
     /// @throws CommandError if the string would become too long
     public void write(long offset, byte[] part) {
-        boolean maySplit = chunks != null || keys.surroundings().maySplitStrings();
+        boolean maySplit = chunks != null || keys.environment().maySplitStrings();
         if (offset > (maySplit ? LENGTH_MAX : valueBytesMax) - part.length) {
             throw Invocation.tooLongError();
         }
@@ -189,6 +189,6 @@ public final class StoredString {
         } else {
             chunks.save(expiresAt);
         }
-        keys.tell(Notice.TEXT, event, key);
+        keys.emitEvent(Notice.TEXT, event, key);
     }
 }

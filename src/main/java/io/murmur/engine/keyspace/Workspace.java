@@ -33,11 +33,11 @@ public final class Workspace {
     /// is also capped at a fraction of [#bytesMax], so that a mass expiry does not make commands too large.
     private static final long FIELD_REMOVAL_BYTES_MAX = 256 << 10;
 
-    private static final int FIELD_REMOVAL_PART = 16;
+    private static final int FIELD_REMOVAL_DIVISOR = 16;
 
     private final StoredKeys stored;
     private final long wallMillis;
-    private final Surroundings surroundings;
+    private final CommandEnvironment environment;
     private final RandomGenerator random;
     private final long bytesMax;
 
@@ -57,7 +57,7 @@ public final class Workspace {
     /// Creates a workspace without limits, subscribers or randomness. A random choice always selects the first
     /// element.
     public Workspace(StoredKeys stored, long wallMillis) {
-        this(stored, wallMillis, Surroundings.ALONE, () -> 0, Long.MAX_VALUE);
+        this(stored, wallMillis, CommandEnvironment.STANDALONE, () -> 0, Long.MAX_VALUE);
     }
 
     /// Creates a workspace without changes.
@@ -66,18 +66,18 @@ public final class Workspace {
     /// @param bytesMax the limit on the changed bytes, and separately on the bytes that are read into memory (see
     ///     [#gather])
     public Workspace(
-            StoredKeys stored, long wallMillis, Surroundings surroundings, RandomGenerator random, long bytesMax) {
+            StoredKeys stored, long wallMillis, CommandEnvironment environment, RandomGenerator random, long bytesMax) {
         this.stored = stored;
         this.wallMillis = wallMillis;
-        this.surroundings = surroundings;
+        this.environment = environment;
         this.random = random;
         this.bytesMax = bytesMax;
-        this.lookups = new Lookups(surroundings);
+        this.lookups = new Lookups(environment);
     }
 
     /// Returns a new workspace on the same stored keys, in which nothing has expired.
-    public Workspace timeless() {
-        return new Workspace(stored, Long.MIN_VALUE, surroundings, random, bytesMax);
+    public Workspace withoutExpiry() {
+        return new Workspace(stored, Long.MIN_VALUE, environment, random, bytesMax);
     }
 
     /// Returns the current time, for a command whose reply or changes depend on its exact value. The results are
@@ -107,8 +107,8 @@ public final class Workspace {
         return validUntilMillis;
     }
 
-    public Surroundings surroundings() {
-        return surroundings;
+    public CommandEnvironment environment() {
+        return environment;
     }
 
     public RandomGenerator random() {
@@ -139,11 +139,11 @@ public final class Workspace {
         if (found.expiresAt() <= found.fields().last()) {
             lookups.expired(key);
             new Pages(this, key).collect();
-            tell(Notice.EXPIRED, "expired", key);
+            emitEvent(Notice.EXPIRED, "expired", key);
         } else {
             lookups.fieldsExpired();
-            tell(CollectionType.HASH.letter(), "hexpired", key);
-            tell(Notice.GENERIC, "del", key);
+            emitEvent(CollectionType.HASH.letter(), "hexpired", key);
+            emitEvent(Notice.GENERIC, "del", key);
         }
         return null;
     }
@@ -151,12 +151,12 @@ public final class Workspace {
     /// Removes some expired fields of a hash. Only the first lookup of a key may do this, because afterwards a
     /// command may hold the key's [Elements].
     private @Nullable Item removeExpiredFields(Key key, Item item) {
-        long room = Math.min(FIELD_REMOVAL_BYTES_MAX, bytesMax / FIELD_REMOVAL_PART) - fieldRemovalBytes;
-        if (room <= 0 || changes.containsKey(key) || !stored.mayRemoveFields()) {
+        long bytesLeft = Math.min(FIELD_REMOVAL_BYTES_MAX, bytesMax / FIELD_REMOVAL_DIVISOR) - fieldRemovalBytes;
+        if (bytesLeft <= 0 || changes.containsKey(key) || !stored.mayRemoveFields()) {
             return item;
         }
         fieldRemovalBytes +=
-                new ExpiryIndex(Elements.of(this, key, CollectionType.HASH, item)).removeExpired(wallMillis, room);
+                new ExpiryIndex(Elements.of(this, key, CollectionType.HASH, item)).removeExpired(wallMillis, bytesLeft);
         lookups.fieldsExpired();
         return changes.get(key);
     }
@@ -216,23 +216,23 @@ public final class Workspace {
     public void put(Key key, Item item) {
         boolean mustLook = stored.mayHavePages(key)
                 || changes.containsKey(key)
-                || surroundings.wantsEvents(Notice.EXPIRED)
-                || surroundings.wantsEvents(Notice.NEW);
+                || environment.wantsEvents(Notice.EXPIRED)
+                || environment.wantsEvents(Notice.NEW);
         if (mustLook && !delete(key)) {
-            tell(Notice.NEW, "new", key);
+            emitEvent(Notice.NEW, "new", key);
         }
         write(key, item);
     }
 
     /// Changes the expiry time of an existing key.
-    public void setEnd(Key key, long end) {
-        write(key, Objects.requireNonNull(find(key)).until(end));
+    public void setExpiry(Key key, long expiresAt) {
+        write(key, Objects.requireNonNull(find(key)).until(expiresAt));
     }
 
     /// Renames an existing key, and replaces any key that has the new name.
     public void move(Key from, Key to) {
         Item item = Objects.requireNonNull(find(from));
-        if (new Pages(this, from).isBeside(new Pages(this, to))) {
+        if (new Pages(this, from).isInSameGroupAs(new Pages(this, to))) {
             write(from, null);
             delete(to);
             put(to, item);
@@ -272,19 +272,19 @@ public final class Workspace {
 
     /// Returns whether a command may access a key; see [StoredKeys#holds].
     boolean holds(Key key) {
-        return stored.holds(key, surroundings);
+        return stored.holds(key, environment);
     }
 
     /// Returns the key of a hidden row in the same group as `owner`.
-    Key beside(Key owner, Key hidden) {
-        return stored.beside(owner, hidden);
+    Key inGroupOf(Key owner, Key hidden) {
+        return stored.inGroupOf(owner, hidden);
     }
 
     /// Adds the changes and notices of another workspace, without reading any key.
-    public void adopt(Map<Key, @Nullable Item> rows, List<Notice> told) {
+    public void adopt(Map<Key, @Nullable Item> rows, List<Notice> otherNotices) {
         rows.forEach(this::write);
-        notices.addAll(told);
-        changedBytes += (long) OVERHEAD_BYTES * told.size();
+        notices.addAll(otherNotices);
+        changedBytes += (long) OVERHEAD_BYTES * otherNotices.size();
     }
 
     /// Writes or deletes a single row. Unlike [#put], this method neither frees pages nor publishes events.
@@ -294,24 +294,24 @@ public final class Workspace {
         changedBytes += (changes.size() == count ? 0 : 1 + key.length())
                 + (item == null ? 0 : item.weight())
                 - (before == null ? 0 : before.weight());
-        requireRoom(0);
+        checkChangeLimit(0);
     }
 
     /// Records a keyspace event, if its class is enabled.
-    public void tell(char kind, String event, Key key) {
-        if (surroundings.wantsEvents(kind) && !HiddenKeys.isHidden(key)) {
-            note(new Notice.KeyEvent(kind, event, key), key.length());
+    public void emitEvent(char kind, String event, Key key) {
+        if (environment.wantsEvents(kind) && !HiddenKeys.isHidden(key)) {
+            addNotice(new Notice.KeyEvent(kind, event, key), key.length());
         }
     }
 
     public void publish(Notice.Published message) {
-        note(message, (long) message.channel().length() + message.payload().length());
+        addNotice(message, (long) message.channel().length() + message.payload().length());
     }
 
-    private void note(Notice notice, long bytes) {
+    private void addNotice(Notice notice, long bytes) {
         notices.add(notice);
         changedBytes += OVERHEAD_BYTES + bytes;
-        requireRoom(0);
+        checkChangeLimit(0);
     }
 
     /// Counts an element that a command keeps in memory against the memory limit. The limit exists because a
@@ -344,7 +344,7 @@ public final class Workspace {
     /// Checks that `bytes` more bytes can be changed without exceeding the limit.
     ///
     /// @throws Aborted if the limit would be exceeded
-    public void requireRoom(long bytes) {
+    public void checkChangeLimit(long bytes) {
         if (changedBytes + bytes > bytesMax) {
             throw tooLarge();
         }

@@ -1,6 +1,6 @@
 package io.murmur.engine.list;
 
-import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.CollectionReplies;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Blocked;
@@ -66,23 +66,23 @@ public final class ListCommands {
         }
         long count = size == 3 ? call.count(2) : 1;
         Elements list = list(call, 1);
-        return size == 3 && !list.exists() ? Replies.NO_LISTING : Answers.oneOrAll(call, take(list, isLeft, count));
+        return size == 3 && !list.exists() ? Replies.NULL_ARRAY : CollectionReplies.oneOrAll(call, take(list, isLeft, count));
     }
 
     private static Reply waitForOne(Invocation call, boolean isLeft) {
         return POPPING.waitForOne(
                 call,
-                list -> Reply.listing(
+                list -> Reply.array(
                         Reply.bulk(list.key().name()), take(list, isLeft, 1).getFirst()));
     }
 
     private static Reply popMany(Invocation call, boolean waits) {
-        return POPPING.many(call, waits, (list, isLeft, count) -> new Reply.Listing(take(list, isLeft, count)));
+        return POPPING.many(call, waits, (list, isLeft, count) -> new Reply.Array(take(list, isLeft, count)));
     }
 
     private static List<Reply> take(Elements list, boolean isLeft, long count) {
         Ranks ranks = Ranks.atEnd(isLeft, count, list.size());
-        List<Reply> taken = shown(list, ranks);
+        List<Reply> taken = toReplies(list, ranks);
         if (!taken.isEmpty()) {
             list.remove(ranks.from(), ranks.to());
             list.save(isLeft ? "lpop" : "rpop");
@@ -90,7 +90,7 @@ public final class ListCommands {
         return isLeft ? taken : taken.reversed();
     }
 
-    private static List<Reply> shown(Elements list, Ranks ranks) {
+    private static List<Reply> toReplies(Elements list, Ranks ranks) {
         return list.slice(ranks.from(), ranks.to()).stream()
                 .map(element -> Reply.bulk(element.value()))
                 .toList();
@@ -150,7 +150,7 @@ public final class ListCommands {
         long first = call.request().number(2);
         long last = call.request().number(3);
         Elements list = list(call, 1);
-        return new Reply.Listing(shown(list, Ranks.between(first, last, list.size())));
+        return new Reply.Array(toReplies(list, Ranks.between(first, last, list.size())));
     }
 
     private static Reply trim(Invocation call) {

@@ -26,12 +26,12 @@ final class ListSearch {
 
     /// Returns the ranks of the elements that equal argument `index`, in the order in which they were found.
     ///
-    /// @param looks the maximum number of elements to examine, or 0 for no limit
+    /// @param scanLimit the maximum number of elements to examine, or 0 for no limit
     /// @param count the maximum number of results; 0 or less for no limit
     private static List<Long> find(
-            Invocation call, Elements list, int index, boolean isBackward, long looks, long count) {
+            Invocation call, Elements list, int index, boolean isBackward, long scanLimit, long count) {
         List<Long> found = new ArrayList<>();
-        Ranks ranks = Ranks.atEnd(!isBackward, looks == 0 ? list.size() : looks, list.size());
+        Ranks ranks = Ranks.atEnd(!isBackward, scanLimit == 0 ? list.size() : scanLimit, list.size());
         list.visit(ranks.from(), ranks.to(), isBackward, (rank, element) -> {
             if (Arrays.equals(element.value(), call.request().at(index))) {
                 call.keys().gather(0);
@@ -75,7 +75,7 @@ final class ListSearch {
         Request request = call.request();
         long rank = 1;
         long count = -1;
-        long looks = 0;
+        long scanLimit = 0;
         for (int i = 3; i < request.size(); i += 2) {
             boolean hasValue = i + 1 < request.size();
             if (hasValue && request.is(i, "RANK")) {
@@ -83,7 +83,7 @@ final class ListSearch {
             } else if (hasValue && request.is(i, "COUNT")) {
                 count = call.atLeast(0, i + 1, "COUNT can't be negative");
             } else if (hasValue && request.is(i, "MAXLEN")) {
-                looks = call.atLeast(0, i + 1, "MAXLEN can't be negative");
+                scanLimit = call.atLeast(0, i + 1, "MAXLEN can't be negative");
             } else {
                 throw Invocation.syntaxError();
             }
@@ -94,13 +94,13 @@ final class ListSearch {
                         ListCommands.list(call, 1),
                         2,
                         rank < 0,
-                        looks,
+                        scanLimit,
                         count == 0 ? 0 : skipped + Math.abs(count))
                 .stream()
                 .skip(skipped)
                 .map(Reply::number)
                 .toList();
-        return count >= 0 ? new Reply.Listing(found) : found.isEmpty() ? Replies.NULL : found.getFirst();
+        return count >= 0 ? new Reply.Array(found) : found.isEmpty() ? Replies.NULL : found.getFirst();
     }
 
     private static long rankAt(Request request, int index) {

@@ -29,8 +29,8 @@ record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
         long token = Tokens.at(call, 1);
         Request fenced = call.request().from(LockCommands.FENCED_COMMAND_AT);
         Workspace keys = call.keys();
-        List<Key> lower = new ArrayList<>();
-        for (int at : placesOfKeys(fenced)) {
+        List<Key> fencesToRaise = new ArrayList<>();
+        for (int at : keyPositions(fenced)) {
             Key fence = HiddenKeys.fence(call.key(call.database(), fenced.at(at)));
             long seen = Tokens.read(keys, fence);
             if (seen > token && safeguards.has(Safeguard.REFUSE_STALE_TOKEN)) {
@@ -39,30 +39,30 @@ record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
                         "the key '" + fenced.text(at, SHOWN_BYTES) + "' has seen the token " + seen
                                 + ", which is higher than " + token + "; not executed");
             } else if (seen < token) {
-                lower.add(fence);
+                fencesToRaise.add(fence);
             }
         }
         long changedBefore = keys.changedBytes();
         Reply reply = engine.run(fenced, keys, call.client());
         // Also raise the fences after an error if something was written, because a script can fail after a write.
         if (!(reply instanceof Reply.Failure) || keys.changedBytes() != changedBefore) {
-            lower.forEach(fence -> Tokens.write(keys, fence, token));
+            fencesToRaise.forEach(fence -> Tokens.write(keys, fence, token));
         }
         return reply;
     }
 
-    private List<Integer> placesOfKeys(Request fenced) {
+    private List<Integer> keyPositions(Request fenced) {
         CommandFacts facts = table.find(fenced.at(0));
         if (facts != null && table.isContainer(facts)) {
             facts = table.findSubcommand(fenced);
         }
-        List<Integer> places = facts == null || !facts.accepts(fenced.size()) || !engine.knows(fenced.at(0))
+        List<Integer> positions = facts == null || !facts.accepts(fenced.size()) || !engine.knows(fenced.at(0))
                 ? List.of()
                 : facts.keys().in(fenced);
-        if (places.isEmpty()) {
+        if (positions.isEmpty()) {
             throw new CommandError("KV.FENCE needs a valid command with keys");
         }
-        return places;
+        return positions;
     }
 
     /// Executes `KV.UNFENCE key`. Replies with the token of the removed fence, or with 0 if the key had none.

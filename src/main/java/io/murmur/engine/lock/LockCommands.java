@@ -58,7 +58,7 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
                 List.of(this::lock, LockCommands::renew, LockCommands::unlock, fences::fence, FenceCommands::unfence);
         for (int i = 0; i < NAMES.size(); i++) {
             Command command = all.get(i);
-            commands.put(NAMES.get(i), call -> call.keys().surroundings().hasLocks() ? command.run(call) : NOT_YET);
+            commands.put(NAMES.get(i), call -> call.keys().environment().hasLocks() ? command.run(call) : NOT_YET);
         }
         commands.put(
                 RAISE_TOKEN,
@@ -70,29 +70,29 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
     private Reply lock(Invocation call) {
         Key key = call.key(1);
         String owner = new String(call.request().at(2), StandardCharsets.ISO_8859_1);
-        long end = Expiry.PX.endOfValueAt(call, 3);
+        long expiresAt = Expiry.PX.valueExpiryAt(call, 3);
         if (owner.isEmpty()) {
             throw new CommandError("the owner of a lock must not be empty");
         }
         Held held = lockAt(call, key);
         if (held == null) {
             long token = Tokens.issue(call.keys(), safeguards);
-            call.set(key, (token + ":" + owner).getBytes(StandardCharsets.ISO_8859_1), end);
+            call.set(key, (token + ":" + owner).getBytes(StandardCharsets.ISO_8859_1), expiresAt);
             return Reply.number(token);
         } else if (!held.owner().equals(owner)) {
             return Replies.NULL;
         }
-        call.setEnd(key, end);
+        call.setExpiry(key, expiresAt);
         return Reply.number(held.token());
     }
 
     /// Executes `KV.RENEW key token milliseconds`.
     private static Reply renew(Invocation call) {
-        long end = Expiry.PX.endOfValueAt(call, 3);
+        long expiresAt = Expiry.PX.valueExpiryAt(call, 3);
         if (!isHeld(call)) {
             return Replies.ZERO;
         }
-        call.setEnd(call.key(1), end);
+        call.setExpiry(call.key(1), expiresAt);
         return ONE;
     }
 

@@ -20,7 +20,7 @@ final class Tokens {
     /// available.
     private static final long MILLIS_MAX = (MAX - (1L << 40)) / PER_MILLI;
 
-    private static final String NO_TOKEN = "a fencing token is an integer from 1 to " + MAX;
+    private static final String INVALID_TOKEN = "a fencing token is an integer from 1 to " + MAX;
 
     private Tokens() {}
 
@@ -48,9 +48,9 @@ final class Tokens {
 
     /// Parses the token in argument `index`.
     static long at(Invocation call, int index) {
-        long token = call.atLeast(1, index, NO_TOKEN);
+        long token = call.atLeast(1, index, INVALID_TOKEN);
         if (token > MAX) {
-            throw new CommandError(NO_TOKEN);
+            throw new CommandError(INVALID_TOKEN);
         }
         return token;
     }

@@ -49,7 +49,7 @@ public record Members(Elements elements) {
 
     static List<byte[]> membersOf(List<Element> stored) {
         List<byte[]> members = stored.stream().map(HashedNames::memberOf).toList();
-        boolean areNumbers = members.size() <= SORTED_MAX && members.stream().allMatch(Members::isWhole);
+        boolean areNumbers = members.size() <= SORTED_MAX && members.stream().allMatch(Members::isInteger);
         return areNumbers
                 ? members.stream()
                         .sorted(Comparator.comparingLong(member -> Long.parseLong(textOf(member))))
@@ -62,7 +62,7 @@ public record Members(Elements elements) {
     }
 
     /// Returns whether a text is a 64-bit integer in the canonical form that Redis writes.
-    public static boolean isWhole(byte[] text) {
+    public static boolean isInteger(byte[] text) {
         // This check rejects most texts, and is cheaper than an exception.
         if (text.length == 0 || text[0] > '9') {
             return false;

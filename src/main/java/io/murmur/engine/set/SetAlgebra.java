@@ -31,7 +31,7 @@ enum SetAlgebra {
     }
 
     private Reply show(Invocation call) {
-        return new Reply.Unordered(SetCommands.shown(
+        return new Reply.Set(SetCommands.toReplies(
                 Members.membersOf(result(call, 1, call.request().size(), 0))));
     }
 
@@ -72,17 +72,17 @@ enum SetAlgebra {
         if (this == SINTER) {
             sets.sort(Comparator.comparingLong(Elements::size));
         }
-        int walked = this == SUNION ? sets.size() : 1;
-        List<Elements> asked = sets.subList(walked, sets.size());
+        int scannedCount = this == SUNION ? sets.size() : 1;
+        List<Elements> probed = sets.subList(scannedCount, sets.size());
         TreeSet<Element> found = new TreeSet<>(Comparator.comparing(Element::name, Arrays::compareUnsigned));
         Elements.Visitor keep = (_, element) -> {
-            if (asked.stream().allMatch(other -> (other.get(element.name()) != null) == (this == SINTER))
+            if (probed.stream().allMatch(other -> (other.get(element.name()) != null) == (this == SINTER))
                     && found.add(element)) {
                 call.keys().gather(element.name().length);
             }
             return limit == 0 || found.size() < limit;
         };
-        sets.subList(0, walked).forEach(set -> set.visit(0, set.size(), false, keep));
+        sets.subList(0, scannedCount).forEach(set -> set.visit(0, set.size(), false, keep));
         return List.copyOf(found);
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.engine.set;
 
-import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.CollectionReplies;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.keyspace.CollectionType;
@@ -22,12 +22,12 @@ public final class SetCommands {
         commands.put(
                 "SISMEMBER", call -> Reply.number(set(call).has(call.request().at(2)) ? 1 : 0));
         commands.put("SMISMEMBER", SetCommands::hasEach);
-        commands.put("SMEMBERS", call -> new Reply.Unordered(shown(set(call).all())));
+        commands.put("SMEMBERS", call -> new Reply.Set(toReplies(set(call).all())));
         commands.put("SMOVE", SetCommands::move);
         commands.put("SPOP", SetCommands::pop);
         commands.put("SRANDMEMBER", SetCommands::showRandom);
         commands.put(
-                "SSCAN", call -> HashedNames.scan(call, CollectionType.SET, page -> shown(Members.membersOf(page))));
+                "SSCAN", call -> HashedNames.scan(call, CollectionType.SET, page -> toReplies(Members.membersOf(page))));
         SetAlgebra.addTo(commands);
     }
 
@@ -35,23 +35,23 @@ public final class SetCommands {
         return Members.of(call.keys(), call.key(1));
     }
 
-    static List<Reply> shown(List<byte[]> members) {
+    static List<Reply> toReplies(List<byte[]> members) {
         return members.stream().map(Reply::bulk).toList();
     }
 
     private static Reply add(Invocation call) {
         Members set = set(call);
-        return Answers.changed(call, set.elements(), set::add);
+        return CollectionReplies.changed(call, set.elements(), set::add);
     }
 
     private static Reply remove(Invocation call) {
         Members set = set(call);
-        return Answers.changed(call, set.elements(), set::remove);
+        return CollectionReplies.changed(call, set.elements(), set::remove);
     }
 
     private static Reply hasEach(Invocation call) {
         Members set = set(call);
-        return Answers.forEach(call, member -> Reply.number(set.has(member) ? 1 : 0));
+        return CollectionReplies.forEach(call, member -> Reply.number(set.has(member) ? 1 : 0));
     }
 
     private static Reply move(Invocation call) {
@@ -61,14 +61,14 @@ public final class SetCommands {
         }
         Members target = Members.of(call.keys(), call.key(2));
         byte[] member = call.request().at(3);
-        boolean isThere = source.remove(member);
-        if (isThere && !call.key(1).equals(call.key(2))) {
+        boolean wasMember = source.remove(member);
+        if (wasMember && !call.key(1).equals(call.key(2))) {
             source.elements().save("srem");
             if (target.add(member)) {
                 target.elements().save("sadd");
             }
         }
-        return Reply.number(isThere ? 1 : 0);
+        return Reply.number(wasMember ? 1 : 0);
     }
 
     private static List<byte[]> draw(Invocation call, Members set, long count) {
@@ -94,11 +94,11 @@ public final class SetCommands {
             drawn.forEach(set::remove);
             set.elements().save("spop");
         }
-        return size == 3 ? new Reply.Unordered(shown(drawn)) : Answers.oneOrAll(call, shown(drawn));
+        return size == 3 ? new Reply.Set(toReplies(drawn)) : CollectionReplies.oneOrAll(call, toReplies(drawn));
     }
 
     private static Reply showRandom(Invocation call) {
         long count = RandomElements.countOf(call.request(), null);
-        return Answers.oneOrAll(call, shown(draw(call, set(call), count)));
+        return CollectionReplies.oneOrAll(call, toReplies(draw(call, set(call), count)));
     }
 }

@@ -31,7 +31,7 @@ public final class AddCommand {
             options.add(Option.INCR);
         }
         int at = 2;
-        while (at < request.size() && takesOption(request, at)) {
+        while (at < request.size() && parseOption(request, at)) {
             at++;
         }
         check(request.size() - at);
@@ -41,7 +41,7 @@ public final class AddCommand {
         }
     }
 
-    private boolean takesOption(Request request, int at) {
+    private boolean parseOption(Request request, int at) {
         for (Option option : Option.values()) {
             if (request.is(at, option.name())) {
                 options.add(option);
@@ -75,13 +75,13 @@ public final class AddCommand {
         long sizeBefore = set.size();
         int changed = 0;
         Reply last = Replies.NULL;
-        for (Scored one : members) {
-            Double before = set.scoreOf(one.member().bytes());
-            double score = before != null && has(Option.INCR) ? before + one.score() : one.score();
+        for (Scored entry : members) {
+            Double before = set.scoreOf(entry.member().bytes());
+            double score = before != null && has(Option.INCR) ? before + entry.score() : entry.score();
             if (allows(before, score)) {
                 last = new Reply.Real(score);
                 if (before == null || before != score) {
-                    set.put(one.member().bytes(), score);
+                    set.put(entry.member().bytes(), score);
                     changed++;
                 }
             }

@@ -35,7 +35,7 @@ final class Combination {
     }
 
     private enum Result {
-        SHOWN,
+        RETURNED,
         STORED,
         COUNTED
     }
@@ -75,7 +75,7 @@ final class Combination {
 
     static void addTo(NameTable<Command> commands) {
         for (Operation operation : Operation.values()) {
-            commands.put(operation.name(), call -> new Combination(call, operation, Result.SHOWN).run());
+            commands.put(operation.name(), call -> new Combination(call, operation, Result.RETURNED).run());
             commands.put(operation.name() + "STORE", call -> new Combination(call, operation, Result.STORED).run());
         }
         commands.put("ZINTERCARD", call -> new Combination(call, Operation.ZINTER, Result.COUNTED).run());
@@ -101,7 +101,7 @@ final class Combination {
                 .sorted(Scored.ORDER)
                 .toList();
         return switch (result) {
-            case SHOWN -> Scored.shown(call, members, withScores);
+            case RETURNED -> Scored.shown(call, members, withScores);
             case STORED -> Ranking.store(call.keys(), call.key(1), members, call.name());
             case COUNTED -> Reply.number(members.size());
         };
@@ -151,8 +151,8 @@ final class Combination {
     private void readOptions(Request request, int from) {
         boolean hasScores = operation != Operation.ZDIFF && result != Result.COUNTED;
         for (int i = from; i < request.size(); i++) {
-            int behind = request.size() - 1 - i;
-            if (hasScores && behind >= sources.size() && request.is(i, "WEIGHTS")) {
+            int remaining = request.size() - 1 - i;
+            if (hasScores && remaining >= sources.size() && request.is(i, "WEIGHTS")) {
                 for (int at = 0; at < sources.size(); at++) {
                     Source source = sources.get(at);
                     sources.set(
@@ -162,11 +162,11 @@ final class Combination {
                                     source.isSorted(),
                                     Reals.parse(request.at(++i), "weight value is not a float")));
                 }
-            } else if (hasScores && behind > 0 && request.is(i, "AGGREGATE")) {
+            } else if (hasScores && remaining > 0 && request.is(i, "AGGREGATE")) {
                 aggregate = aggregateAt(request, ++i);
-            } else if (result == Result.SHOWN && request.is(i, "WITHSCORES")) {
+            } else if (result == Result.RETURNED && request.is(i, "WITHSCORES")) {
                 withScores = true;
-            } else if (result == Result.COUNTED && behind > 0 && request.is(i, "LIMIT")) {
+            } else if (result == Result.COUNTED && remaining > 0 && request.is(i, "LIMIT")) {
                 limit = call.atLeast(0, ++i, "LIMIT can't be negative");
             } else {
                 throw Invocation.syntaxError();

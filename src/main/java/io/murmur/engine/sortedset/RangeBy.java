@@ -36,22 +36,22 @@ enum RangeBy {
         return set -> new Ranks(from.applyAsLong(set), to.applyAsLong(set));
     }
 
-    private static ToLongFunction<Ranking> byScore(byte[] end, boolean isUpper) {
-        boolean isOpen = end.length > 0 && end[0] == '(';
-        byte[] number = Arrays.copyOfRange(end, isOpen ? 1 : 0, end.length);
+    private static ToLongFunction<Ranking> byScore(byte[] bound, boolean isUpper) {
+        boolean isOpen = bound.length > 0 && bound[0] == '(';
+        byte[] number = Arrays.copyOfRange(bound, isOpen ? 1 : 0, bound.length);
         double score = number.length == 0 ? 0 : Reals.parse(number, "min or max is not a float");
         return set -> set.countBelow(score, isOpen != isUpper);
     }
 
-    private static ToLongFunction<Ranking> byMember(byte[] end, boolean isUpper) {
-        int mark = end.length == 0 ? 0 : end[0];
-        if (end.length == 1 && (mark == '-' || mark == '+')) {
+    private static ToLongFunction<Ranking> byMember(byte[] bound, boolean isUpper) {
+        int mark = bound.length == 0 ? 0 : bound[0];
+        if (bound.length == 1 && (mark == '-' || mark == '+')) {
             return set -> mark == '-' ? 0 : set.size();
         } else if (mark != '(' && mark != '[') {
             throw new CommandError("min or max not valid string range item");
         }
         // Appending a zero byte gives the smallest member that is greater than this one.
-        byte[] member = Arrays.copyOfRange(end, 1, end.length + ((mark == '(') != isUpper ? 1 : 0));
+        byte[] member = Arrays.copyOfRange(bound, 1, bound.length + ((mark == '(') != isUpper ? 1 : 0));
         return set -> set.countBefore(member);
     }
 }

@@ -68,17 +68,17 @@ final class RangeCommands {
 
     private List<Scored> find(Invocation call, int keyAt) {
         readOptions(call.request(), keyAt);
-        RangeBy way = by == null ? RangeBy.RANK : by;
-        if (limit != -1 && way == RangeBy.RANK) {
+        RangeBy rangeBy = by == null ? RangeBy.RANK : by;
+        if (limit != -1 && rangeBy == RangeBy.RANK) {
             throw new CommandError(
                     "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
-        } else if (withScores && way == RangeBy.LEX) {
+        } else if (withScores && rangeBy == RangeBy.LEX) {
             throw new CommandError("syntax error, WITHSCORES not supported in combination with BYLEX");
         }
-        Function<Ranking, Ranks> range = way.parse(call.request(), keyAt + 1, isReversed);
+        Function<Ranking, Ranks> range = rangeBy.parse(call.request(), keyAt + 1, isReversed);
         Ranking set = Ranking.of(call.keys(), call.key(keyAt));
         Ranks ranks = range.apply(set);
-        List<Scored> found = set.slice(way == RangeBy.RANK ? ranks : limited(ranks));
+        List<Scored> found = set.slice(rangeBy == RangeBy.RANK ? ranks : limited(ranks));
         return isReversed ? found.reversed() : found;
     }
 
@@ -90,14 +90,14 @@ final class RangeCommands {
     }
 
     private void readOptions(Request request, int keyAt) {
-        boolean mayTurn = by == null;
+        boolean acceptsRev = by == null;
         for (int i = keyAt + 3; i < request.size(); i++) {
             if (keyAt == 1 && request.is(i, "WITHSCORES")) {
                 withScores = true;
             } else if (request.is(i, "LIMIT") && i + 2 < request.size()) {
                 offset = request.number(++i);
                 limit = request.number(++i);
-            } else if (mayTurn && !isReversed && request.is(i, "REV")) {
+            } else if (acceptsRev && !isReversed && request.is(i, "REV")) {
                 isReversed = true;
             } else if (by == null && request.is(i, "BYLEX")) {
                 by = RangeBy.LEX;

@@ -1,6 +1,6 @@
 package io.murmur.engine.sortedset;
 
-import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.CollectionReplies;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
@@ -16,17 +16,17 @@ public record Scored(Value member, double score) {
     /// Converts members to a flat list of replies. With `withScores`, each member is followed by its score.
     static List<Reply> flat(List<Scored> members, boolean withScores) {
         List<Reply> shown = new ArrayList<>();
-        for (Scored one : members) {
-            shown.add(Reply.bulk(one.member().bytes()));
+        for (Scored entry : members) {
+            shown.add(Reply.bulk(entry.member().bytes()));
             if (withScores) {
-                shown.add(new Reply.Real(one.score()));
+                shown.add(new Reply.Real(entry.score()));
             }
         }
         return shown;
     }
 
     static Reply shown(Invocation call, List<Scored> members, boolean withScores) {
-        return Answers.pairs(
+        return CollectionReplies.pairs(
                 flat(members, withScores), withScores && call.client().isResp3());
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.engine.sortedset;
 
-import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.CollectionReplies;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.collection.RandomElements;
@@ -50,7 +50,7 @@ public final class SortedSetCommands {
 
     private static Reply remove(Invocation call) {
         Ranking set = set(call);
-        return Answers.changed(call, set.elements(), set::remove);
+        return CollectionReplies.changed(call, set.elements(), set::remove);
     }
 
     private static Reply score(Ranking set, byte[] member) {
@@ -60,7 +60,7 @@ public final class SortedSetCommands {
 
     private static Reply scores(Invocation call) {
         Ranking set = set(call);
-        return Answers.forEach(call, member -> score(set, member));
+        return CollectionReplies.forEach(call, member -> score(set, member));
     }
 
     private static Reply rank(Invocation call, boolean isReversed) {
@@ -74,11 +74,11 @@ public final class SortedSetCommands {
         Ranking set = set(call);
         Double score = set.scoreOf(request.at(2));
         if (score == null) {
-            return withScore ? Replies.NO_LISTING : Replies.NULL;
+            return withScore ? Replies.NULL_ARRAY : Replies.NULL;
         }
         long rank = set.rankOf(score, request.at(2));
-        Reply shown = Reply.number(isReversed ? set.size() - 1 - rank : rank);
-        return withScore ? Reply.listing(shown, new Reply.Real(score)) : shown;
+        Reply rankReply = Reply.number(isReversed ? set.size() - 1 - rank : rank);
+        return withScore ? Reply.array(rankReply, new Reply.Real(score)) : rankReply;
     }
 
     /// Pops members, and returns a list in which each member is followed by its score.
@@ -99,7 +99,7 @@ public final class SortedSetCommands {
             throw Invocation.syntaxError();
         }
         long count = size == 3 ? call.count(2) : 1;
-        return Answers.pairs(
+        return CollectionReplies.pairs(
                 take(set(call).elements(), isLowest, count),
                 size == 3 && call.client().isResp3());
     }
@@ -107,12 +107,12 @@ public final class SortedSetCommands {
     private static Reply waitForOne(Invocation call, boolean isLowest) {
         return POPPING.waitForOne(call, set -> {
             List<Reply> taken = take(set, isLowest, 1);
-            return Reply.listing(Reply.bulk(set.key().name()), taken.getFirst(), taken.getLast());
+            return Reply.array(Reply.bulk(set.key().name()), taken.getFirst(), taken.getLast());
         });
     }
 
     private static Reply popMany(Invocation call, boolean waits) {
-        return POPPING.many(call, waits, (set, isLowest, count) -> Answers.pairs(take(set, isLowest, count), true));
+        return POPPING.many(call, waits, (set, isLowest, count) -> CollectionReplies.pairs(take(set, isLowest, count), true));
     }
 
     private static Reply draw(Invocation call) {
@@ -125,7 +125,7 @@ public final class SortedSetCommands {
                 .toList();
         return call.request().size() > 3
                 ? Scored.shown(call, drawn, true)
-                : Answers.oneOrAll(call, Scored.flat(drawn, false));
+                : CollectionReplies.oneOrAll(call, Scored.flat(drawn, false));
     }
 
     /// Converts one page of `ZSCAN` to replies. `ZSCAN` returns scores as strings, even in RESP3.

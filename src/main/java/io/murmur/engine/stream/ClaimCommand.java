@@ -16,7 +16,7 @@ final class ClaimCommand {
     private static final long COUNT_MAX = Long.MAX_VALUE / EntryId.BYTES;
 
     /// The maximum number of pending entries that `XAUTOCLAIM` examines per requested entry.
-    private static final int LOOKS_PER_ENTRY = 10;
+    private static final int ATTEMPTS_PER_ENTRY = 10;
 
     private final Invocation call;
     private final Request request;
@@ -39,26 +39,26 @@ final class ClaimCommand {
 
     /// Executes `XCLAIM key group consumer idle id... [option...]`.
     Reply claimNamed() {
-        Group group = Group.at(call, 1, 2, "");
+        ConsumerGroup group = ConsumerGroup.at(call, 1, 2, "");
         idleMillisMin = request.number(4, "Invalid min-idle-time argument for XCLAIM");
         int optionsAt = IDS_AT;
         while (optionsAt < request.size() && EntryId.orNullAt(request, optionsAt) != null) {
             optionsAt++;
         }
-        EntryId lastId = takeOptions(optionsAt);
+        EntryId lastId = parseOptions(optionsAt);
         if (group.lastId().isBefore(lastId)) {
             group.moveTo(lastId, group.entriesRead());
         }
-        Group.Reader reader = group.see(request.at(3), nowMillis);
+        ConsumerGroup.Reader reader = group.touch(request.at(3), nowMillis);
         for (int at = IDS_AT; at < optionsAt; at++) {
             claim(group, reader, EntryId.at(request, at));
         }
         save(group, reader);
-        return new Reply.Listing(claimed);
+        return new Reply.Array(claimed);
     }
 
     /// Parses the options of `XCLAIM`, and returns the id given with `LASTID`, or 0-0.
-    private EntryId takeOptions(int from) {
+    private EntryId parseOptions(int from) {
         EntryId lastId = EntryId.MIN;
         for (int at = from; at < request.size(); at++) {
             if (request.is(at, "FORCE")) {
@@ -99,37 +99,37 @@ final class ClaimCommand {
                 throw new CommandError("COUNT must be > 0");
             }
         }
-        Group group = Group.at(call, 1, 2, "");
-        Group.Reader reader = group.see(request.at(3), nowMillis);
+        ConsumerGroup group = ConsumerGroup.at(call, 1, 2, "");
+        ConsumerGroup.Reader reader = group.touch(request.at(3), nowMillis);
         List<Element> next = group.pending.first(1, group.pending.between(start, EntryId.MAX));
-        for (long looks = count * LOOKS_PER_ENTRY;
-                looks > 0 && !next.isEmpty() && claimed.size() + deleted.size() < count;
-                looks--) {
+        for (long attempts = count * ATTEMPTS_PER_ENTRY;
+                attempts > 0 && !next.isEmpty() && claimed.size() + deleted.size() < count;
+                attempts--) {
             EntryId id = EntryId.of(next.getFirst());
             claim(group, reader, id);
             next = group.pending.first(1, group.pending.after(id));
         }
         save(group, reader);
         EntryId cursor = next.isEmpty() ? EntryId.MIN : EntryId.of(next.getFirst());
-        return Reply.listing(cursor.shown(), new Reply.Listing(claimed), new Reply.Listing(deleted));
+        return Reply.array(cursor.toReply(), new Reply.Array(claimed), new Reply.Array(deleted));
     }
 
-    private void save(Group group, Group.Reader reader) {
+    private void save(ConsumerGroup group, ConsumerGroup.Reader reader) {
         if (!claimed.isEmpty()) {
             group.activate(reader, nowMillis);
         }
         group.save();
     }
 
-    private void claim(Group group, Group.Reader reader, EntryId id) {
-        Group.Delivery before = group.delivery(id);
+    private void claim(ConsumerGroup group, ConsumerGroup.Reader reader, EntryId id) {
+        ConsumerGroup.Delivery before = group.delivery(id);
         if (!group.stream.has(id)) {
             group.acknowledge(id);
-            deleted.add(id.shown());
+            deleted.add(id.toReply());
         } else if (before == null ? isForced : before.idleMillis(nowMillis) >= idleMillisMin) {
             long counted = (before == null ? 1 : before.count()) + (showsIdsOnly ? 0 : 1);
             group.deliver(id, reader, deliveredMillis, deliveries < 0 ? counted : deliveries);
-            claimed.add(showsIdsOnly ? id.shown() : group.stream.shown(id));
+            claimed.add(showsIdsOnly ? id.toReply() : group.stream.toReply(id));
         }
     }
 }

@@ -56,11 +56,11 @@ record EntryId(long millis, long sequence) {
         if (!text.startsWith("(")) {
             return parseBound(text, -1);
         }
-        EntryId behind = parse(text.substring(1), -1);
-        if (behind.equals(MIN)) {
+        EntryId excluded = parse(text.substring(1), -1);
+        if (excluded.equals(MIN)) {
             throw new CommandError("invalid end ID for the interval");
         }
-        return new EntryId(behind.millis - (behind.sequence == 0 ? 1 : 0), behind.sequence - 1);
+        return new EntryId(excluded.millis - (excluded.sequence == 0 ? 1 : 0), excluded.sequence - 1);
     }
 
     /// Returns an argument as text, truncated to a length that is enough to decide whether it is an id.
@@ -129,7 +129,7 @@ record EntryId(long millis, long sequence) {
         return Long.toUnsignedString(millis) + "-" + Long.toUnsignedString(sequence);
     }
 
-    Reply shown() {
+    Reply toReply() {
         return Reply.bulk(text());
     }
 }

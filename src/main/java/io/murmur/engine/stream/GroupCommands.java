@@ -65,7 +65,7 @@ final class GroupCommands {
             throw call.subcommandError();
         }
         EntryId id = request.is(ID_AT, "$") ? stream.lastId : EntryId.at(request, ID_AT);
-        Group.create(stream, request.at(3), id, options.entriesRead());
+        ConsumerGroup.create(stream, request.at(3), id, options.entriesRead());
         stream.save("xgroup-create");
         return Replies.OK;
     }
@@ -73,7 +73,7 @@ final class GroupCommands {
     private static Reply setId(Invocation call) {
         Request request = call.request();
         Options options = Options.of(call, false);
-        Group group = Group.ofSubcommand(existing(call), request);
+        ConsumerGroup group = ConsumerGroup.ofSubcommand(existing(call), request);
         if (request.size() > OPTIONS_AT + 2) {
             throw call.subcommandError();
         }
@@ -85,7 +85,7 @@ final class GroupCommands {
     }
 
     private static Reply destroy(Invocation call) {
-        Group group = Group.find(existing(call), call.request().at(3));
+        ConsumerGroup group = ConsumerGroup.find(existing(call), call.request().at(3));
         if (group == null) {
             return Replies.ZERO;
         }
@@ -95,18 +95,18 @@ final class GroupCommands {
     }
 
     private static Reply createConsumer(Invocation call) {
-        Group group = Group.ofSubcommand(existing(call), call.request());
+        ConsumerGroup group = ConsumerGroup.ofSubcommand(existing(call), call.request());
         if (group.reader(call.request().at(4)) != null) {
             return Replies.ZERO;
         }
-        group.see(call.request().at(4), call.keys().wallMillis());
+        group.touch(call.request().at(4), call.keys().wallMillis());
         group.save();
         return Reply.number(1);
     }
 
     private static Reply deleteConsumer(Invocation call) {
-        Group group = Group.ofSubcommand(existing(call), call.request());
-        Group.Reader reader = group.reader(call.request().at(4));
+        ConsumerGroup group = ConsumerGroup.ofSubcommand(existing(call), call.request());
+        ConsumerGroup.Reader reader = group.reader(call.request().at(4));
         if (reader == null) {
             return Replies.ZERO;
         }

@@ -14,7 +14,7 @@ final class PendingCommands {
     private PendingCommands() {}
 
     static Reply acknowledge(Invocation call) {
-        Group group = Group.find(StoredStream.at(call, 1), call.request().at(2));
+        ConsumerGroup group = ConsumerGroup.find(StoredStream.at(call, 1), call.request().at(2));
         if (group == null) {
             return Replies.ZERO;
         }
@@ -30,7 +30,7 @@ final class PendingCommands {
     static Reply show(Invocation call) {
         Request request = call.request();
         if (request.size() == 3) {
-            return summary(Group.at(call, 1, 2, ""));
+            return summary(ConsumerGroup.at(call, 1, 2, ""));
         }
         boolean hasIdle = request.size() <= ARGUMENTS_MAX && call.hasOption(3, "IDLE", 2);
         long idleMillisMin = hasIdle ? request.number(4) : 0;
@@ -41,46 +41,46 @@ final class PendingCommands {
         long count = request.number(at + 2);
         EntryId first = EntryId.startAt(request, at);
         EntryId last = EntryId.endAt(request, at + 1);
-        Group group = Group.at(call, 1, 2, "");
-        boolean isOfOne = at + 3 < request.size();
-        Group.Reader reader = isOfOne ? group.reader(request.at(at + 3)) : null;
-        if (count <= 0 || (isOfOne && reader == null)) {
+        ConsumerGroup group = ConsumerGroup.at(call, 1, 2, "");
+        boolean hasConsumer = at + 3 < request.size();
+        ConsumerGroup.Reader reader = hasConsumer ? group.reader(request.at(at + 3)) : null;
+        if (count <= 0 || (hasConsumer && reader == null)) {
             return Replies.EMPTY;
         }
         Section pending = reader == null ? group.pending : group.pendingOf(reader.number());
         List<Reply> found = new ArrayList<>();
         pending.visit(pending.between(first, last), (_, element) -> {
-            Group.Delivery one = group.deliveryOf(element);
-            long idleMillis = one.idleMillis(call.keys().wallMillis());
+            ConsumerGroup.Delivery delivery = group.deliveryOf(element);
+            long idleMillis = delivery.idleMillis(call.keys().wallMillis());
             if (idleMillis >= idleMillisMin) {
-                found.add(Reply.listing(
-                        one.id().shown(),
-                        Reply.bulk(one.readerName().bytes()),
+                found.add(Reply.array(
+                        delivery.id().toReply(),
+                        Reply.bulk(delivery.readerName().bytes()),
                         Reply.number(idleMillis),
-                        Reply.number(one.count())));
+                        Reply.number(delivery.count())));
                 call.keys().gather(Replies.weightOf(found.getLast()));
             }
             return found.size() < count;
         });
-        return new Reply.Listing(found);
+        return new Reply.Array(found);
     }
 
-    private static Reply summary(Group group) {
+    private static Reply summary(ConsumerGroup group) {
         long size = group.pending.size();
         if (size == 0) {
-            return Reply.listing(Replies.ZERO, Replies.NULL, Replies.NULL, Replies.NO_LISTING);
+            return Reply.array(Replies.ZERO, Replies.NULL, Replies.NULL, Replies.NULL_ARRAY);
         }
         List<Reply> readers = new ArrayList<>();
-        for (Group.Reader reader : group.readers()) {
+        for (ConsumerGroup.Reader reader : group.readers()) {
             long count = group.pendingOf(reader.number()).size();
             if (count > 0) {
-                readers.add(Reply.listing(Reply.bulk(reader.name().bytes()), Reply.bulk(Long.toString(count))));
+                readers.add(Reply.array(Reply.bulk(reader.name().bytes()), Reply.bulk(Long.toString(count))));
             }
         }
-        return Reply.listing(
+        return Reply.array(
                 Reply.number(size),
-                group.pending.idAtEnd(true).shown(),
-                group.pending.idAtEnd(false).shown(),
-                new Reply.Listing(readers));
+                group.pending.idAtEnd(true).toReply(),
+                group.pending.idAtEnd(false).toReply(),
+                new Reply.Array(readers));
     }
 }

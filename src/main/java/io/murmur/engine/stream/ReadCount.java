@@ -21,7 +21,7 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
     }
 
     /// Returns the number of entries that a group has yet to read, or nil if that number is unknown.
-    Reply lagOf(Group group) {
+    Reply lagOf(ConsumerGroup group) {
         if (length == 0 || (group.lastId().isBefore(firstId) && !hasGap())) {
             // Entries that were trimmed before the group read them do not count.
             return Reply.number(length);

@@ -79,9 +79,9 @@ final class Section {
 
     private long end() {
         // The last byte of a varint is below 128, so incrementing it cannot overflow.
-        byte[] behind = prefix.clone();
-        behind[behind.length - 1]++;
-        return elements.rankOf(behind);
+        byte[] nextPrefix = prefix.clone();
+        nextPrefix[nextPrefix.length - 1]++;
+        return elements.rankOf(nextPrefix);
     }
 
     long rankOf(EntryId id) {
@@ -101,13 +101,13 @@ final class Section {
         return first(Long.MAX_VALUE, ranks());
     }
 
-    List<Element> first(long count, Ranks of) {
-        return elements.slice(of.from(), of.from() + Math.min(count, of.count()));
+    List<Element> first(long count, Ranks range) {
+        return elements.slice(range.from(), range.from() + Math.min(count, range.count()));
     }
 
     /// Returns the last `count` elements of a range, in reverse order.
-    List<Element> last(long count, Ranks of) {
-        return elements.slice(of.to() - Math.min(count, of.count()), of.to()).reversed();
+    List<Element> last(long count, Ranks range) {
+        return elements.slice(range.to() - Math.min(count, range.count()), range.to()).reversed();
     }
 
     void visit(Ranks ranks, Elements.Visitor visitor) {

@@ -90,23 +90,23 @@ final class StoredStream {
         return entries.get(id.bytes()) != null;
     }
 
-    Reply shown(List<Element> found) {
-        return new Reply.Listing(found.stream()
-                .map(entry -> shown(EntryId.of(entry), entry.value()))
+    Reply toReply(List<Element> found) {
+        return new Reply.Array(found.stream()
+                .map(entry -> toReply(EntryId.of(entry), entry.value()))
                 .toList());
     }
 
     /// Returns the reply for one entry. If the entry was deleted, the reply has nil instead of the fields.
-    Reply shown(EntryId id) {
+    Reply toReply(EntryId id) {
         byte[] stored = entries.get(id.bytes());
         keys.gather(stored == null ? 0 : stored.length);
-        return stored == null ? Reply.listing(id.shown(), Replies.NO_LISTING) : shown(id, stored);
+        return stored == null ? Reply.array(id.toReply(), Replies.NULL_ARRAY) : toReply(id, stored);
     }
 
-    private Reply shown(EntryId id, byte[] stored) {
-        return Reply.listing(
-                id.shown(),
-                new Reply.Listing(wordsOf(stored).stream().map(Reply::bulk).toList()));
+    private Reply toReply(EntryId id, byte[] stored) {
+        return Reply.array(
+                id.toReply(),
+                new Reply.Array(wordsOf(stored).stream().map(Reply::bulk).toList()));
     }
 
     void save(String... events) {

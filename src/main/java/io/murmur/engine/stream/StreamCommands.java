@@ -42,7 +42,7 @@ public final class StreamCommands {
         int at = 2;
         for (int taken = 1; taken > 0 && at < request.size(); at += taken) {
             creates &= !request.is(at, "NOMKSTREAM");
-            taken = request.is(at, "NOMKSTREAM") ? 1 : trimming.take(request, at);
+            taken = request.is(at, "NOMKSTREAM") ? 1 : trimming.parseOption(request, at);
         }
         String text = at < request.size() ? EntryId.textAt(request, at) : "*";
         boolean choosesSequence = text.endsWith("-*");
@@ -69,7 +69,7 @@ public final class StreamCommands {
         } else {
             stream.save("xadd");
         }
-        return stream.lastId.shown();
+        return stream.lastId.toReply();
     }
 
     private static EntryId nextId(EntryId last, @Nullable EntryId given, boolean choosesSequence, long nowMillis) {
@@ -91,7 +91,7 @@ public final class StreamCommands {
     private static Reply trim(Invocation call) {
         Trimming trimming = new Trimming();
         for (int at = 2; at < call.request().size(); ) {
-            int taken = trimming.take(call.request(), at);
+            int taken = trimming.parseOption(call.request(), at);
             if (taken == 0) {
                 throw Invocation.syntaxError();
             }
@@ -137,10 +137,10 @@ public final class StreamCommands {
         }
         StoredStream stream = StoredStream.at(call, 1);
         if (count <= 0) {
-            return stream.exists() ? Replies.NO_LISTING : Replies.EMPTY;
+            return stream.exists() ? Replies.NULL_ARRAY : Replies.EMPTY;
         }
         Ranks ranks = stream.entries.between(first, last);
-        return stream.shown(isBackward ? stream.entries.last(count, ranks) : stream.entries.first(count, ranks));
+        return stream.toReply(isBackward ? stream.entries.last(count, ranks) : stream.entries.first(count, ranks));
     }
 
     /// Executes `XSETID key id [ENTRIESADDED count] [MAXDELETEDID id]`.

@@ -12,21 +12,21 @@ final class StreamDescription {
     private static final int COUNT_DEFAULT = 10;
 
     /// Builds a map reply.
-    private static final class Facts {
+    private static final class MapBuilder {
         private final List<Reply> flat = new ArrayList<>();
 
-        Facts with(String name, Reply value) {
+        MapBuilder with(String name, Reply value) {
             flat.add(Reply.bulk(name));
             flat.add(value);
             return this;
         }
 
-        Facts with(String name, long value) {
+        MapBuilder with(String name, long value) {
             return with(name, Reply.number(value));
         }
 
         Reply shown() {
-            return new Reply.Pairs(flat);
+            return new Reply.Map(flat);
         }
     }
 
@@ -57,15 +57,15 @@ final class StreamDescription {
             shown.add(describe.apply(one));
             call.keys().gather(Replies.weightOf(shown.getLast()));
         }
-        return new Reply.Listing(shown);
+        return new Reply.Array(shown);
     }
 
-    private static Facts named(byte[] name) {
-        return new Facts().with("name", Reply.bulk(name));
+    private static MapBuilder named(byte[] name) {
+        return new MapBuilder().with("name", Reply.bulk(name));
     }
 
     private Reply ofConsumers() {
-        Group group = Group.ofSubcommand(stream, call.request());
+        ConsumerGroup group = ConsumerGroup.ofSubcommand(stream, call.request());
         return each(
                 group.readers(),
                 reader -> named(reader.name().bytes())
@@ -73,7 +73,7 @@ final class StreamDescription {
                         .with("idle", since(reader.seenMillis()))
                         .with(
                                 "inactive",
-                                reader.activeMillis() == Group.NEVER_ACTIVE ? -1 : since(reader.activeMillis()))
+                                reader.activeMillis() == ConsumerGroup.NEVER_ACTIVE ? -1 : since(reader.activeMillis()))
                         .shown());
     }
 
@@ -82,16 +82,16 @@ final class StreamDescription {
     }
 
     private Reply ofGroups() {
-        return each(Group.allOf(stream), group -> {
-            Facts counts =
+        return each(ConsumerGroup.allOf(stream), group -> {
+            MapBuilder counts =
                     named(group.name).with("consumers", group.consumers.size()).with("pending", group.pending.size());
             return withProgress(counts, group).shown();
         });
     }
 
-    private Facts withProgress(Facts facts, Group group) {
+    private MapBuilder withProgress(MapBuilder map, ConsumerGroup group) {
         long read = group.entriesRead();
-        return facts.with("last-delivered-id", group.lastId().shown())
+        return map.with("last-delivered-id", group.lastId().toReply())
                 .with("entries-read", read == ReadCount.UNKNOWN ? Replies.NULL : Reply.number(read))
                 .with("lag", counter.lagOf(group));
     }
@@ -99,28 +99,28 @@ final class StreamDescription {
     private Reply ofStream() {
         // Murmur has no radix tree, but clients expect these fields. Report plausible numbers.
         long nodes = Math.ceilDiv(counter.length(), Trimming.STEP);
-        Facts facts = new Facts()
+        MapBuilder map = new MapBuilder()
                 .with("length", counter.length())
                 .with("radix-tree-keys", nodes)
                 .with("radix-tree-nodes", nodes + 1)
-                .with("last-generated-id", stream.lastId.shown())
-                .with("max-deleted-entry-id", stream.deletedIdMax.shown())
+                .with("last-generated-id", stream.lastId.toReply())
+                .with("max-deleted-entry-id", stream.deletedIdMax.toReply())
                 .with("entries-added", stream.entriesAdded)
-                .with("recorded-first-entry-id", counter.firstId().shown());
+                .with("recorded-first-entry-id", counter.firstId().toReply());
         if (call.request().size() == 3) {
-            return facts.with("groups", stream.groups.size())
+            return map.with("groups", stream.groups.size())
                     .with("first-entry", entryAtEnd(true))
                     .with("last-entry", entryAtEnd(false))
                     .shown();
         }
         long count = countOfFull();
-        return facts.with("entries", stream.shown(stream.entries.first(count, stream.entries.ranks())))
-                .with("groups", each(Group.allOf(stream), group -> inFull(group, count)))
+        return map.with("entries", stream.toReply(stream.entries.first(count, stream.entries.ranks())))
+                .with("groups", each(ConsumerGroup.allOf(stream), group -> inFull(group, count)))
                 .shown();
     }
 
     private Reply entryAtEnd(boolean isFirst) {
-        return counter.length() == 0 ? Replies.NULL : stream.shown(stream.entries.idAtEnd(isFirst));
+        return counter.length() == 0 ? Replies.NULL : stream.toReply(stream.entries.idAtEnd(isFirst));
     }
 
     /// Parses `FULL [COUNT count]`, and returns the maximum length of the lists in the reply.
@@ -133,11 +133,11 @@ final class StreamDescription {
         return count < 0 ? COUNT_DEFAULT : count == 0 ? Long.MAX_VALUE : count;
     }
 
-    private Reply inFull(Group group, long count) {
+    private Reply inFull(ConsumerGroup group, long count) {
         Reply pending = each(group.pending.first(count, group.pending.ranks()), element -> {
-            Group.Delivery one = group.deliveryOf(element);
-            return Reply.listing(
-                    one.id().shown(),
+            ConsumerGroup.Delivery one = group.deliveryOf(element);
+            return Reply.array(
+                    one.id().toReply(),
                     Reply.bulk(one.readerName().bytes()),
                     Reply.number(one.atMillis()),
                     Reply.number(one.count()));
@@ -149,11 +149,11 @@ final class StreamDescription {
                 .shown();
     }
 
-    private Reply inFull(Group group, Group.Reader reader, long count) {
+    private Reply inFull(ConsumerGroup group, ConsumerGroup.Reader reader, long count) {
         Section owned = group.pendingOf(reader.number());
         Reply pending = each(owned.first(count, owned.ranks()), element -> {
-            Group.Delivery one = group.deliveryOf(element);
-            return Reply.listing(one.id().shown(), Reply.number(one.atMillis()), Reply.number(one.count()));
+            ConsumerGroup.Delivery one = group.deliveryOf(element);
+            return Reply.array(one.id().toReply(), Reply.number(one.atMillis()), Reply.number(one.count()));
         });
         return named(reader.name().bytes())
                 .with("seen-time", reader.seenMillis())

@@ -25,12 +25,12 @@ public final class StreamPayload {
                 carried(stream.lastId),
                 carried(stream.deletedIdMax),
                 stream.entriesAdded,
-                Group.allOf(stream).stream().map(StreamPayload::carried).toList());
+                ConsumerGroup.allOf(stream).stream().map(StreamPayload::carried).toList());
     }
 
-    private static StreamContent.Group carried(Group group) {
+    private static StreamContent.Group carried(ConsumerGroup group) {
         List<StreamContent.Consumer> consumers = new ArrayList<>();
-        for (Group.Reader reader : group.readers()) {
+        for (ConsumerGroup.Reader reader : group.readers()) {
             List<StreamContent.Pending> pending = group.pendingOf(reader.number()).all().stream()
                     .map(group::deliveryOf)
                     .map(one -> new StreamContent.Pending(carried(one.id()), one.atMillis(), one.count()))
@@ -61,9 +61,9 @@ public final class StreamPayload {
                     stored(entry.id()), entry.words().stream().map(Value::bytes).toList());
         }
         for (StreamContent.Group carried : content.groups()) {
-            Group group = Group.create(stream, carried.name().bytes(), stored(carried.lastId()), carried.entriesRead());
+            ConsumerGroup group = ConsumerGroup.create(stream, carried.name().bytes(), stored(carried.lastId()), carried.entriesRead());
             for (StreamContent.Consumer consumer : carried.consumers()) {
-                Group.Reader reader = group.see(consumer.name().bytes(), consumer.seenMillis());
+                ConsumerGroup.Reader reader = group.touch(consumer.name().bytes(), consumer.seenMillis());
                 group.activate(reader, consumer.activeMillis());
                 consumer.pending().forEach(one -> group.deliver(stored(one.id()), reader, one.atMillis(), one.count()));
             }

@@ -1,6 +1,6 @@
 package io.murmur.engine.stream;
 
-import io.murmur.engine.collection.Answers;
+import io.murmur.engine.collection.CollectionReplies;
 import io.murmur.engine.collection.Popping;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Element;
@@ -38,7 +38,7 @@ final class StreamRead {
         this.request = call.request();
         this.isOfGroup = isOfGroup;
         for (int at = 1; keysAt == 0; ) {
-            at += takeOption(at);
+            at += parseOption(at);
         }
         if ((request.size() - keysAt) % 2 != 0) {
             throw new CommandError("Unbalanced '" + call.name() + "' list of streams: for each stream key an ID or '"
@@ -49,7 +49,7 @@ final class StreamRead {
     }
 
     /// Parses one option, and returns the number of arguments that it consumed.
-    private int takeOption(int at) {
+    private int parseOption(int at) {
         if (call.hasOption(at, "BLOCK", 1)) {
             timeoutMillis =
                     Popping.checkedTimeout(call, request.number(at + 1, "timeout is not an integer or out of range"));
@@ -97,13 +97,13 @@ final class StreamRead {
             }
         }
         if (!found.isEmpty()) {
-            return call.client().isResp3() ? new Reply.Pairs(found) : Answers.pairs(found, true);
+            return call.client().isResp3() ? new Reply.Map(found) : CollectionReplies.pairs(found, true);
         } else if (timeoutMillis >= 0) {
             call.keys()
                     .block(new Blocked(
                             call.keysAt(keysAt, keysAt + streams), timeoutMillis, isOfGroup ? request : withIds(ids)));
         }
-        return Replies.NO_LISTING;
+        return Replies.NULL_ARRAY;
     }
 
     private Request withIds(List<EntryId> ids) {
@@ -115,8 +115,8 @@ final class StreamRead {
                 .toArray(byte[][]::new));
     }
 
-    private Group group(int keyAt) {
-        return Group.at(call, keyAt, groupAt, " in XREADGROUP with GROUP option");
+    private ConsumerGroup group(int keyAt) {
+        return ConsumerGroup.at(call, keyAt, groupAt, " in XREADGROUP with GROUP option");
     }
 
     private EntryId idOf(int keyAt, int idAt) {
@@ -134,20 +134,20 @@ final class StreamRead {
 
     private @Nullable Reply read(StoredStream stream, EntryId after) {
         List<Element> found = stream.entries.first(count, stream.entries.after(after));
-        return found.isEmpty() ? null : stream.shown(found);
+        return found.isEmpty() ? null : stream.toReply(found);
     }
 
-    private @Nullable Reply readAsConsumer(Group group, EntryId after) {
+    private @Nullable Reply readAsConsumer(ConsumerGroup group, EntryId after) {
         Reply entries = after.equals(UNDELIVERED) ? deliverNew(group) : deliverAgain(group, after);
         group.save();
         return entries;
     }
 
-    private Group.Reader seeReader(Group group) {
-        return group.see(request.at(groupAt + 1), call.keys().wallMillis());
+    private ConsumerGroup.Reader seeReader(ConsumerGroup group) {
+        return group.touch(request.at(groupAt + 1), call.keys().wallMillis());
     }
 
-    private @Nullable Reply deliverNew(Group group) {
+    private @Nullable Reply deliverNew(ConsumerGroup group) {
         Section entries = group.stream.entries;
         List<Element> found = entries.first(count, entries.after(group.lastId()));
         if (found.isEmpty()) {
@@ -156,7 +156,7 @@ final class StreamRead {
             }
             return null;
         }
-        Group.Reader reader = seeReader(group);
+        ConsumerGroup.Reader reader = seeReader(group);
         ReadCount counter = ReadCount.of(group.stream);
         long read = group.entriesRead();
         EntryId last = group.lastId();
@@ -171,20 +171,20 @@ final class StreamRead {
             group.activate(reader, call.keys().wallMillis());
         }
         group.moveTo(last, read);
-        return group.stream.shown(found);
+        return group.stream.toReply(found);
     }
 
-    private Reply deliverAgain(Group group, EntryId after) {
-        Group.Reader reader = seeReader(group);
+    private Reply deliverAgain(ConsumerGroup group, EntryId after) {
+        ConsumerGroup.Reader reader = seeReader(group);
         Section owned = group.pendingOf(reader.number());
-        List<Reply> shown = new ArrayList<>();
+        List<Reply> replies = new ArrayList<>();
         for (Element element : owned.first(count, owned.after(after))) {
-            Group.Delivery before = group.deliveryOf(element);
-            shown.add(group.stream.shown(before.id()));
+            ConsumerGroup.Delivery before = group.deliveryOf(element);
+            replies.add(group.stream.toReply(before.id()));
             if (group.stream.has(before.id())) {
                 group.deliver(before.id(), reader, call.keys().wallMillis(), before.count() + 1);
             }
         }
-        return new Reply.Listing(shown);
+        return new Reply.Array(replies);
     }
 }

@@ -20,7 +20,7 @@ final class Trimming {
 
     /// Parses the option in argument `at`. Returns the number of arguments that it consumed, or 0 if it is not a
     /// trimming option.
-    int take(Request request, int at) {
+    int parseOption(Request request, int at) {
         if (at + 1 == request.size()) {
             return 0;
         } else if (request.is(at, "LIMIT")) {

@@ -38,15 +38,15 @@ final class CommonSubsequence {
         Request request = call.request();
         byte[] left = textAt(call, 1);
         byte[] right = textAt(call, 2);
-        boolean asksLength = false;
-        boolean asksPlaces = false;
+        boolean wantsLength = false;
+        boolean wantsIndexes = false;
         boolean withLengths = false;
         long lengthMin = 0;
         for (int i = 3; i < request.size(); i++) {
             if (request.is(i, "LEN")) {
-                asksLength = true;
+                wantsLength = true;
             } else if (request.is(i, "IDX")) {
-                asksPlaces = true;
+                wantsIndexes = true;
             } else if (request.is(i, "WITHMATCHLEN")) {
                 withLengths = true;
             } else if (request.is(i, "MINMATCHLEN") && i + 1 < request.size()) {
@@ -55,7 +55,7 @@ final class CommonSubsequence {
                 throw Invocation.syntaxError();
             }
         }
-        if (asksLength && asksPlaces) {
+        if (wantsLength && wantsIndexes) {
             throw new CommandError("If you want both the length and indexes, please just use IDX.");
         }
 
@@ -63,14 +63,14 @@ final class CommonSubsequence {
             throw new CommandError("Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
         var common = new CommonSubsequence(left, right);
-        if (asksPlaces) {
-            return Reply.pairs(
+        if (wantsIndexes) {
+            return Reply.map(
                     Reply.bulk("matches"),
-                    new Reply.Listing(common.places(lengthMin, withLengths)),
+                    new Reply.Array(common.matches(lengthMin, withLengths)),
                     Reply.bulk("len"),
                     Reply.number(common.length()));
         }
-        return asksLength ? Reply.number(common.length()) : Reply.bulk(common.bytes());
+        return wantsLength ? Reply.number(common.length()) : Reply.bulk(common.bytes());
     }
 
     private static byte[] textAt(Invocation call, int index) {
@@ -106,8 +106,8 @@ final class CommonSubsequence {
     }
 
     /// Returns the runs of matching bytes, from last to first. Each run is given as its range in both strings.
-    private List<Reply> places(long lengthMin, boolean withLengths) {
-        List<Reply> places = new ArrayList<>();
+    private List<Reply> matches(long lengthMin, boolean withLengths) {
+        List<Reply> matches = new ArrayList<>();
         int i = left.length;
         int j = right.length;
         int run = 0;
@@ -120,7 +120,7 @@ final class CommonSubsequence {
             }
             if (run > 0 && (!isEqual || i == 0 || j == 0)) {
                 if (run >= lengthMin) {
-                    places.add(place(i, j, run, withLengths));
+                    matches.add(match(i, j, run, withLengths));
                 }
                 run = 0;
             }
@@ -130,12 +130,12 @@ final class CommonSubsequence {
                 j--;
             }
         }
-        return places;
+        return matches;
     }
 
-    private static Reply place(int i, int j, int run, boolean withLengths) {
-        Reply inLeft = Reply.listing(Reply.number(i), Reply.number(i + run - 1L));
-        Reply inRight = Reply.listing(Reply.number(j), Reply.number(j + run - 1L));
-        return withLengths ? Reply.listing(inLeft, inRight, Reply.number(run)) : Reply.listing(inLeft, inRight);
+    private static Reply match(int i, int j, int run, boolean withLengths) {
+        Reply inLeft = Reply.array(Reply.number(i), Reply.number(i + run - 1L));
+        Reply inRight = Reply.array(Reply.number(j), Reply.number(j + run - 1L));
+        return withLengths ? Reply.array(inLeft, inRight, Reply.number(run)) : Reply.array(inLeft, inRight);
     }
 }

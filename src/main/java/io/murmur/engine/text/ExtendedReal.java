@@ -31,8 +31,8 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         return parse(bytes, "value is not a valid float");
     }
 
-    /// Parses a number, and uses `otherwise` as the error message if the text is invalid.
-    public static ExtendedReal parse(byte[] bytes, String otherwise) {
+    /// Parses a number, and uses `errorMessage` as the error message if the text is invalid.
+    public static ExtendedReal parse(byte[] bytes, String errorMessage) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         String unsigned = text.startsWith("-") || text.startsWith("+") ? text.substring(1) : text;
         if (unsigned.equalsIgnoreCase("inf") || unsigned.equalsIgnoreCase("infinity")) {
@@ -47,7 +47,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         } catch (NumberFormatException _) {
             // The text is rejected below, like a number that is too large or too small.
         }
-        throw new CommandError(otherwise);
+        throw new CommandError(errorMessage);
     }
 
     ExtendedReal plus(ExtendedReal other) {
@@ -63,12 +63,12 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         if (decimal.signum() == 0) {
             return ZERO;
         }
-        BigDecimal size = decimal.abs();
-        int shift = BINARY_DIGITS - 1 - binaryExponent(size);
+        BigDecimal magnitude = decimal.abs();
+        int shift = BINARY_DIGITS - 1 - binaryExponent(magnitude);
         BigInteger power = BigInteger.TWO.pow(Math.abs(shift));
         BigDecimal scaled = shift >= 0
-                ? size.multiply(new BigDecimal(power))
-                : size.divide(new BigDecimal(power), MathContext.UNLIMITED);
+                ? magnitude.multiply(new BigDecimal(power))
+                : magnitude.divide(new BigDecimal(power), MathContext.UNLIMITED);
         BigDecimal digits = scaled.setScale(0, RoundingMode.HALF_EVEN);
         BigDecimal near = shift >= 0
                 ? digits.divide(new BigDecimal(power), MathContext.UNLIMITED)
@@ -76,19 +76,19 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         return new ExtendedReal(decimal.signum() < 0 ? near.negate() : near);
     }
 
-    /// Returns the exponent of the greatest power of two that does not exceed `size`.
-    private static int binaryExponent(BigDecimal size) {
-        if (size.compareTo(BigDecimal.ONE) >= 0) {
-            return size.toBigInteger().bitLength() - 1;
+    /// Returns the exponent of the greatest power of two that does not exceed `magnitude`.
+    private static int binaryExponent(BigDecimal magnitude) {
+        if (magnitude.compareTo(BigDecimal.ONE) >= 0) {
+            return magnitude.toBigInteger().bitLength() - 1;
         }
         // The reciprocal gives an exponent that may be one too low. The comparison below corrects it.
         int exponent = -BigDecimal.ONE
-                .divide(size, MathContext.DECIMAL128)
+                .divide(magnitude, MathContext.DECIMAL128)
                 .toBigInteger()
                 .bitLength();
         BigDecimal above =
                 BigDecimal.ONE.divide(new BigDecimal(BigInteger.TWO.pow(-exponent - 1)), MathContext.UNLIMITED);
-        return size.compareTo(above) >= 0 ? exponent + 1 : exponent;
+        return magnitude.compareTo(above) >= 0 ? exponent + 1 : exponent;
     }
 
     /// Formats the number with up to 17 decimal places, without trailing zeros.

@@ -17,14 +17,14 @@ final class GetExpiringCommand {
         Request request = call.request();
         boolean persists = false;
         Expiry unit = null;
-        int endAt = 0;
+        int timeIndex = 0;
         for (int i = 2; i < request.size(); i++) {
             Expiry option = Expiry.optionAt(request, i);
             if (request.is(i, "PERSIST") && unit == null) {
                 persists = true;
             } else if (option != null && !persists && (unit == null || unit == option) && i + 1 < request.size()) {
                 unit = option;
-                endAt = ++i;
+                timeIndex = ++i;
             } else {
                 throw Invocation.syntaxError();
             }
@@ -34,11 +34,11 @@ final class GetExpiringCommand {
         if (item == null) {
             return Replies.NULL;
         }
-        Reply value = TextCommands.shown(call.text(key));
+        Reply value = TextCommands.toReply(call.text(key));
         if (unit != null) {
-            call.setEnd(key, unit.endOfValueAt(call, endAt));
+            call.setExpiry(key, unit.valueExpiryAt(call, timeIndex));
         } else if (persists && item.expires()) {
-            call.setEnd(key, Item.NEVER);
+            call.setExpiry(key, Item.NEVER);
         }
         return value;
     }

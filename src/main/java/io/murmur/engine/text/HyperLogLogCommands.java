@@ -35,7 +35,7 @@ public final class HyperLogLogCommands {
         List<byte[]> elements = IntStream.range(2, call.request().size())
                 .mapToObj(call.request()::at)
                 .toList();
-        byte[] after = intact(RedisForm.add(before, elements));
+        byte[] after = requireIntact(RedisForm.add(before, elements));
         if (Arrays.equals(before, after) && call.keys().has(key)) {
             return Replies.ZERO;
         }
@@ -50,7 +50,7 @@ public final class HyperLogLogCommands {
 
     private static HyperLogLog union(Invocation call) {
         return call.keysAt(1, call.request().size()).stream()
-                .map(key -> intact(RedisForm.read(formOf(call, key))))
+                .map(key -> requireIntact(RedisForm.read(formOf(call, key))))
                 .reduce((one, other) -> HyperLogLog.union(List.of(one, other)))
                 .orElseThrow();
     }
@@ -63,7 +63,7 @@ public final class HyperLogLogCommands {
         return form;
     }
 
-    private static <T> T intact(@Nullable T read) {
+    private static <T> T requireIntact(@Nullable T read) {
         if (read == null) {
             throw new CommandError("INVALIDOBJ", "Corrupted HLL object detected");
         }

@@ -16,9 +16,9 @@ final class SetCommand {
     private boolean ifAbsent;
     private boolean ifPresent;
     private boolean returnsOld;
-    private boolean keepsEnd;
+    private boolean keepsTtl;
     private @Nullable Expiry unit;
-    private int endAt;
+    private int timeIndex;
 
     private SetCommand(Request request) {
         for (int i = 3; i < request.size(); i++) {
@@ -30,10 +30,10 @@ final class SetCommand {
             } else if (request.is(i, "GET")) {
                 returnsOld = true;
             } else if (request.is(i, "KEEPTTL") && unit == null) {
-                keepsEnd = true;
-            } else if (option != null && !keepsEnd && (unit == null || unit == option) && i + 1 < request.size()) {
+                keepsTtl = true;
+            } else if (option != null && !keepsTtl && (unit == null || unit == option) && i + 1 < request.size()) {
                 unit = option;
-                endAt = ++i;
+                timeIndex = ++i;
             } else {
                 throw Invocation.syntaxError();
             }
@@ -41,28 +41,28 @@ final class SetCommand {
     }
 
     private boolean dependsOnOld() {
-        return ifAbsent || ifPresent || returnsOld || keepsEnd;
+        return ifAbsent || ifPresent || returnsOld || keepsTtl;
     }
 
     static Reply run(Invocation call) {
         SetCommand options = new SetCommand(call.request());
         Expiry unit = options.unit;
-        long end = unit == null ? Item.NEVER : unit.endOfValueAt(call, options.endAt);
+        long expiresAt = unit == null ? Item.NEVER : unit.valueExpiryAt(call, options.timeIndex);
         Key key = call.key(1);
         if (!options.dependsOnOld()) {
             // No option depends on the old value, so it does not have to be read.
-            call.set(key, call.request().at(2), end);
+            call.set(key, call.request().at(2), expiresAt);
             return Replies.OK;
         }
-        Reply old = options.returnsOld ? TextCommands.shown(call.text(key)) : Replies.NULL;
+        Reply old = options.returnsOld ? TextCommands.toReply(call.text(key)) : Replies.NULL;
         Item before = call.keys().find(key);
         if (before == null ? options.ifPresent : options.ifAbsent) {
             return old;
         }
-        if (options.keepsEnd) {
+        if (options.keepsTtl) {
             call.change(key, call.request().at(2), "set");
         } else {
-            call.set(key, call.request().at(2), end);
+            call.set(key, call.request().at(2), expiresAt);
         }
         return options.returnsOld ? old : Replies.OK;
     }

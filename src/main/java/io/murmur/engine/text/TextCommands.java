@@ -25,7 +25,7 @@ public final class TextCommands {
     private TextCommands() {}
 
     public static void addTo(NameTable<Command> commands) {
-        commands.put("GET", call -> shown(call.text(call.key(1))));
+        commands.put("GET", call -> toReply(call.text(call.key(1))));
         commands.put("SET", SetCommand::run);
         commands.put("SETNX", TextCommands::setIfAbsent);
         commands.put("SETEX", call -> setUntil(call, Expiry.EX));
@@ -45,7 +45,7 @@ public final class TextCommands {
         NumberCommands.addTo(commands);
     }
 
-    static Reply shown(@Nullable Value value) {
+    static Reply toReply(@Nullable Value value) {
         return value == null ? Replies.NULL : Reply.bulk(value.bytes());
     }
 
@@ -59,21 +59,21 @@ public final class TextCommands {
     }
 
     private static Reply setUntil(Invocation call, Expiry unit) {
-        long end = unit.endOfValueAt(call, 2);
-        call.set(call.key(1), call.request().at(3), end);
+        long expiresAt = unit.valueExpiryAt(call, 2);
+        call.set(call.key(1), call.request().at(3), expiresAt);
         return Replies.OK;
     }
 
     private static Reply getAndSet(Invocation call) {
         Key key = call.key(1);
-        Reply before = shown(call.text(key));
+        Reply before = toReply(call.text(key));
         call.set(key, call.request().at(2), Item.NEVER);
         return before;
     }
 
     private static Reply getAndDelete(Invocation call) {
         Key key = call.key(1);
-        Reply before = shown(call.text(key));
+        Reply before = toReply(call.text(key));
         call.delete(key);
         return before;
     }
@@ -84,9 +84,9 @@ public final class TextCommands {
             Key key = call.key(i);
             Item item = call.keys().find(key);
             call.keys().gather(item == null ? 0 : StoredString.lengthOf(item.content()));
-            values.add(item != null && item.content().isString() ? shown(call.text(key, item)) : Replies.NULL);
+            values.add(item != null && item.content().isString() ? toReply(call.text(key, item)) : Replies.NULL);
         }
-        return new Reply.Listing(values);
+        return new Reply.Array(values);
     }
 
     private static Reply setMany(Invocation call) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads the state of a node from its HTTP endpoint `/health/ready`.
 final class HealthProbe implements AutoCloseable {
 
-    private static final Duration CONNECT = Duration.ofMillis(500);
-    private static final Duration ANSWER = Duration.ofSeconds(1);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
     private static final ConfigParseOptions JSON = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON);
 
     private final NodeHttp http;
@@ -27,15 +27,15 @@ final class HealthProbe implements AutoCloseable {
 
     HealthProbe(NodeHttp http) {
         this.http = http;
-        this.client = http.client(CONNECT);
+        this.client = http.client(CONNECT_TIMEOUT);
     }
 
     /// Returns the state that the node reports, or null if it does not respond in time.
     @Nullable
-    ObservedNode look(DevNode node) throws InterruptedException {
+    ObservedNode poll(DevNode node) throws InterruptedException {
         Address address = new Address(DevNode.HOST, node.ports().http());
         HttpRequest request =
-                http.request(address, "/health/ready").timeout(ANSWER).build();
+                http.request(address, "/health/ready").timeout(RESPONSE_TIMEOUT).build();
         try {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
             return read(response.body());

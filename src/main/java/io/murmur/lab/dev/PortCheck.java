@@ -19,7 +19,7 @@ public final class PortCheck {
         List<String> taken = new ArrayList<>();
         for (DevNode node : nodes) {
             for (DevNode.Port port : node.ports().all()) {
-                if (PortProbe.obstacle(DevNode.HOST, port.number()) != null) {
+                if (PortProbe.bindError(DevNode.HOST, port.number()) != null) {
                     taken.add(port.key() + " of " + node.name() + " is " + port.number());
                 }
             }

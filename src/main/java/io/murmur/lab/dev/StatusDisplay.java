@@ -45,7 +45,7 @@ public final class StatusDisplay {
     }
 
     /// Prints a message above the status lines.
-    void say(String text) {
+    void printMessage(String text) {
         if (isTerminal) {
             erase();
         }

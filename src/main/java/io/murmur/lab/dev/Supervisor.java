@@ -25,7 +25,7 @@ public final class Supervisor {
 
     private static final long POLL_MILLIS = 200;
     /// The poll interval while all nodes are ready. It is longer, because each request costs the nodes CPU time.
-    private static final long CALM_POLL_MILLIS = 1_000;
+    private static final long READY_POLL_MILLIS = 1_000;
 
     /// How long to wait for the nodes to stop. This is slightly longer than a node's own shutdown timeout.
     private static final long STOP_SECONDS = 11;
@@ -33,24 +33,24 @@ public final class Supervisor {
     /// The texts that the supervisor prints.
     ///
     /// @param ready the message for when all nodes are ready for the first time
-    /// @param again returns the command that restarts the node with a given number
-    public record Words(String ready, IntFunction<String> again) {}
+    /// @param restartCommand returns the command that restarts the node with a given number
+    public record Messages(String ready, IntFunction<String> restartCommand) {}
 
     private final NodeHttp http;
-    private final StatusDisplay board;
-    private final Words words;
+    private final StatusDisplay display;
+    private final Messages messages;
     private final LocalCluster cluster;
-    private final List<ChildNode> mourned = new ArrayList<>();
+    private final List<ChildNode> reportedExits = new ArrayList<>();
     private final CountDownLatch stop = new CountDownLatch(1);
-    private boolean toldReady;
+    private boolean hasReportedReady;
 
     /// Creates a supervisor.
     ///
     /// @param http the HTTP settings for the health requests to the nodes
-    public Supervisor(StatusDisplay board, Words words, LocalCluster cluster, NodeHttp http) {
+    public Supervisor(StatusDisplay display, Messages messages, LocalCluster cluster, NodeHttp http) {
         this.http = http;
-        this.board = board;
-        this.words = words;
+        this.display = display;
+        this.messages = messages;
         this.cluster = cluster;
     }
 
@@ -65,43 +65,43 @@ public final class Supervisor {
         try (HealthProbe probe = new HealthProbe(http)) {
             boolean isStopped = false;
             while (!isStopped && cluster.children().stream().anyMatch(ChildNode::isAlive)) {
-                boolean isCalm = show(probe);
-                isStopped = stop.await(isCalm ? CALM_POLL_MILLIS : POLL_MILLIS, TimeUnit.MILLISECONDS);
+                boolean areAllReady = show(probe);
+                isStopped = stop.await(areAllReady ? READY_POLL_MILLIS : POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
             if (isStopped) {
                 return stopAll();
             }
             var _ = show(probe);
         }
-        board.say("All nodes that were started here have ended.");
+        display.printMessage("All nodes that were started here have ended.");
         return ExitCode.FAILURE;
     }
 
     /// Updates the display, and returns whether all nodes are ready.
     private boolean show(HealthProbe probe) throws InterruptedException {
-        List<ObservedNode> sights = new ArrayList<>();
+        List<ObservedNode> states = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         for (int at = 0; at < cluster.nodes().size(); at++) {
             DevNode node = cluster.nodes().get(at);
             ChildNode child = cluster.child(at);
-            sights.add(look(node, child, probe));
+            states.add(observe(node, child, probe));
             lines.add(
-                    sights.getLast().lineOf(node, child != null && child.isAlive() ? Long.toString(child.pid()) : ""));
+                    states.getLast().lineOf(node, child != null && child.isAlive() ? Long.toString(child.pid()) : ""));
         }
         cluster.children().stream()
-                .filter(child -> !child.isAlive() && !mourned.contains(child))
-                .forEach(this::mourn);
-        board.show(lines);
-        boolean areReady = sights.stream().allMatch(ObservedNode::isReady);
-        if (!toldReady && areReady) {
-            toldReady = true;
-            board.say(words.ready());
+                .filter(child -> !child.isAlive() && !reportedExits.contains(child))
+                .forEach(this::reportExit);
+        display.show(lines);
+        boolean areReady = states.stream().allMatch(ObservedNode::isReady);
+        if (!hasReportedReady && areReady) {
+            hasReportedReady = true;
+            display.printMessage(messages.ready());
         }
         return areReady;
     }
 
-    private ObservedNode look(DevNode node, @Nullable ChildNode child, HealthProbe probe) throws InterruptedException {
-        ObservedNode seen = probe.look(node);
+    private ObservedNode observe(DevNode node, @Nullable ChildNode child, HealthProbe probe) throws InterruptedException {
+        ObservedNode seen = probe.poll(node);
         if (child == null || child.isAlive()) {
             ObservedNode silent = child == null ? ObservedNode.away() : ObservedNode.starting();
             return seen == null ? silent : seen;
@@ -111,21 +111,21 @@ public final class Supervisor {
                 : new ObservedNode(seen.state(), seen.isReady(), "started elsewhere; " + seen.detail());
     }
 
-    private void mourn(ChildNode child) {
-        mourned.add(child);
+    private void reportExit(ChildNode child) {
+        reportedExits.add(child);
         StringBuilder text = new StringBuilder()
                 .append(child.node().name())
                 .append(" ended with exit code ")
                 .append(child.exitCode())
                 .append(meaningOf(child.exitCode()))
                 .append("; start it again with: ")
-                .append(words.again().apply(child.node().number()));
-        List<String> lastWords = child.lastWords();
-        if (!lastWords.isEmpty()) {
+                .append(messages.restartCommand().apply(child.node().number()));
+        List<String> lastLines = child.lastLogLines();
+        if (!lastLines.isEmpty()) {
             text.append("\n  last lines of ").append(child.node().log());
-            lastWords.forEach(line -> text.append("\n    ").append(line));
+            lastLines.forEach(line -> text.append("\n    ").append(line));
         }
-        board.say(text.toString());
+        display.printMessage(text.toString());
     }
 
     private static String meaningOf(int exitCode) {
@@ -139,23 +139,23 @@ public final class Supervisor {
     }
 
     private int stopAll() throws InterruptedException {
-        List<ChildNode> living =
+        List<ChildNode> running =
                 cluster.children().stream().filter(ChildNode::isAlive).toList();
-        board.say("Stopping " + living.size() + (living.size() == 1 ? " node" : " nodes") + " ...");
+        display.printMessage("Stopping " + running.size() + (running.size() == 1 ? " node" : " nodes") + " ...");
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
-        living.forEach(ChildNode::stop);
+        running.forEach(ChildNode::stop);
         List<String> unclean = new ArrayList<>();
-        for (ChildNode child : living) {
+        for (ChildNode child : running) {
             child.awaitEnd(deadline);
             if (child.exitCode() != ExitCode.OK) {
                 unclean.add(child.node().name() + " (exit code " + child.exitCode() + ")");
             }
         }
         if (unclean.isEmpty()) {
-            board.say("Stopped.");
+            display.printMessage("Stopped.");
             return ExitCode.OK;
         }
-        board.say("Stopped, but not cleanly: " + String.join(", ", unclean) + ". They recover at the next start.");
+        display.printMessage("Stopped, but not cleanly: " + String.join(", ", unclean) + ". They recover at the next start.");
         return ExitCode.FAILURE;
     }
 }

@@ -22,7 +22,7 @@ public final class ChildNode {
 
     /// The prefixes of environment variables that would give all nodes the same name and ports. All other variables
     /// are passed on to every node.
-    private static final List<String> PLACES = List.of("MURMUR_NODE_", "MURMUR_PORTS_", "MURMUR_CLUSTER_");
+    private static final List<String> PER_NODE_PREFIXES = List.of("MURMUR_NODE_", "MURMUR_PORTS_", "MURMUR_CLUSTER_");
 
     private final DevNode node;
     private final Process process;
@@ -51,8 +51,8 @@ public final class ChildNode {
     }
 
     /// Removes the environment variables for the settings that `murmur dev` chooses for each node.
-    public static void forgetPlaces(Map<String, String> environment) {
-        environment.keySet().removeIf(name -> PLACES.stream().anyMatch(name::startsWith));
+    public static void removePerNodeVariables(Map<String, String> environment) {
+        environment.keySet().removeIf(name -> PER_NODE_PREFIXES.stream().anyMatch(name::startsWith));
     }
 
     public DevNode node() {
@@ -102,7 +102,7 @@ public final class ChildNode {
     }
 
     /// Returns the last lines that this process has written to its log.
-    public List<String> lastWords() {
+    public List<String> lastLogLines() {
         return lastLines(node.log(), logStart);
     }
 

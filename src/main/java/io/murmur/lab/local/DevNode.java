@@ -48,11 +48,11 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
     /// A port with its configuration key.
     public record Port(String key, int number) {}
 
-    /// Returns a node whose files are in `folder`.
-    public static DevNode in(Path folder, int number, Ports ports) {
+    /// Returns a node whose files are in `directory`.
+    public static DevNode in(Path directory, int number, Ports ports) {
         String name = nameOf(number);
         return new DevNode(
-                number, ports, folder.resolve(name + ".conf"), folder.resolve(name), folder.resolve(name + ".log"));
+                number, ports, directory.resolve(name + ".conf"), directory.resolve(name), directory.resolve(name + ".log"));
     }
 
     /// Returns the HOCON settings that make this node a member of a cluster of `nodes`.

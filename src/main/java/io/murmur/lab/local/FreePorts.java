@@ -37,7 +37,7 @@ public final class FreePorts implements AutoCloseable {
             int port = random.nextInt(FIRST, END);
             boolean isOfNode =
                     taken.stream().flatMap(node -> node.ports().all().stream()).anyMatch(one -> one.number() == port);
-            if (!isOfNode && reserve(port) && PortProbe.obstacle(DevNode.HOST, port) == null) {
+            if (!isOfNode && reserve(port) && PortProbe.bindError(DevNode.HOST, port) == null) {
                 return port;
             }
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// [PlaygroundServer] calls it for each request. Methods identify a node by its index. Thread-safe.
 final class Playground {
 
-    private static final long LOOK_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
 
     /// The time that a coordinator gets to send its messages before it is killed. It is long enough for a node's
     /// first transaction on a busy machine.
@@ -38,8 +38,8 @@ final class Playground {
     private final LocalCluster cluster;
     private final FaultProxy proxy;
     private final Inspector inspector;
-    private final PlayKeys keys;
-    private final Journal journal;
+    private final PlaygroundKeys keys;
+    private final CommandLog commandLog;
     private final int size;
     private volatile RecoveryLog recovery = new RecoveryLog(0, List.of(), (_, _) -> false);
 
@@ -47,8 +47,8 @@ final class Playground {
         this.cluster = cluster;
         this.proxy = cluster.proxy();
         this.inspector = inspector;
-        this.keys = new PlayKeys(inspector);
-        this.journal = new Journal(cluster.nodes());
+        this.keys = new PlaygroundKeys(inspector);
+        this.commandLog = new CommandLog(cluster.nodes());
         this.size = cluster.nodes().size();
         recovery.finish();
     }
@@ -57,7 +57,7 @@ final class Playground {
         List<PlaygroundState.Node> nodes = Parallel.times(size, this::node);
         int ready = nodes.stream().map(PlaygroundState.Node::state).toList().indexOf("ready");
         if (ready >= 0) {
-            keys.look(ready);
+            keys.refresh(ready);
         }
         List<PlaygroundState.Link> links = new ArrayList<>();
         for (int one = 0; one < size; one++) {
@@ -74,8 +74,8 @@ final class Playground {
                 nodes,
                 links,
                 rows,
-                journal.latest(),
-                journal.counters(items, rows, nanos),
+                commandLog.latest(),
+                commandLog.counters(items, rows, nanos),
                 recovery.shown());
     }
 
@@ -139,7 +139,7 @@ final class Playground {
     PlaygroundState.Command send(int node, Protocol protocol, boolean isWrite) throws Refusal {
         Item item = keys.item(protocol);
         try (Client client = new Client(node, cluster.nodes().get(node), 0)) {
-            return journal.add(isWrite ? client.write(item, journal.nextValue()) : client.read(item));
+            return commandLog.add(isWrite ? client.write(item, commandLog.nextValue()) : client.read(item));
         }
     }
 
@@ -222,8 +222,8 @@ final class Playground {
         }
         int coordinator = candidates.getLast();
         requireOwn(coordinator);
-        CrashDuringWrites.run(cluster, coordinator, items, journal::nextValue, SEND_MILLIS)
-                .forEach(journal::add);
+        CrashDuringWrites.run(cluster, coordinator, items, commandLog::nextValue, SEND_MILLIS)
+                .forEach(commandLog::add);
         return coordinator;
     }
 
@@ -244,7 +244,7 @@ final class Playground {
                 log.note(rows);
                 boolean isAgreed = rows.stream().allMatch(row -> row.agreed() != null);
                 endMillis = isAgreed ? Math.min(endMillis, log.millis() + AFTERMATH_MILLIS) : RECORDING_MILLIS_MAX;
-                Pause.millis(LOOK_MILLIS);
+                Pause.millis(POLL_MILLIS);
             }
         } catch (IOException | InterruptedException _) {
             // The process is shutting down.

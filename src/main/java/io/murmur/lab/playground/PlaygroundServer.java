@@ -37,12 +37,12 @@ public final class PlaygroundServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json";
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:[0-9]+)?");
-    private static final List<String> OF_NODES =
+    private static final List<String> FORWARDED_PATHS =
             List.of("/overview", "/commands", "/status", "/plan", "/cuts", "/explain", "/health/live");
 
     private record Response(int status, String type, String body) {
 
-        static Response sentence(int status, String text) {
+        static Response message(int status, String text) {
             return new Response(status, TEXT, text + "\n");
         }
     }
@@ -69,7 +69,7 @@ public final class PlaygroundServer implements AutoCloseable {
 
     /// Returns the settings that a new cluster needs for the playground.
     public static String clusterSettings() {
-        return PlayKeys.settings();
+        return PlaygroundKeys.settings();
     }
 
     /// Returns the URL of the dashboard.
@@ -99,25 +99,25 @@ public final class PlaygroundServer implements AutoCloseable {
         String host = Objects.requireNonNullElse(headers.getFirst("Host"), "");
         String origin = Objects.requireNonNullElse(headers.getFirst("Origin"), "http://" + host);
         if (!LOOPBACK.matcher(host).matches() || !origin.equals("http://" + host)) {
-            return Response.sentence(403, "This server answers only its own page, at " + address());
+            return Response.message(403, "This server answers only its own page, at " + address());
         }
         try {
             return switch (exchange.getRequestMethod()) {
                 case "GET", "HEAD" -> page(exchange.getRequestURI());
                 case "POST" -> action(exchange.getRequestURI(), headers);
-                default -> Response.sentence(405, "Use GET or POST.");
+                default -> Response.message(405, "Use GET or POST.");
             };
         } catch (Refusal refusal) {
-            return Response.sentence(409, String.valueOf(refusal.getMessage()));
+            return Response.message(409, String.valueOf(refusal.getMessage()));
         } catch (IOException | InterruptedException failed) {
-            return Response.sentence(
+            return Response.message(
                     503, "Not done: " + Objects.requireNonNullElse(failed.getMessage(), "a node does not answer"));
         }
     }
 
     private Response action(URI uri, Headers headers) throws Refusal, IOException, InterruptedException {
         if (!uri.getPath().startsWith(PREFIX) || !headers.containsKey(ACTION_HEADER)) {
-            return Response.sentence(
+            return Response.message(
                     403, "An action is a POST to " + PREFIX + " with the header " + ACTION_HEADER + ".");
         }
         PlaygroundActions actions = new PlaygroundActions(playground, nodes, uri.getRawQuery());
@@ -128,19 +128,19 @@ public final class PlaygroundServer implements AutoCloseable {
         String path = uri.getPath();
         if (path.equals(PREFIX + "state")) {
             return new Response(200, JSON, Json.of(playground.state()));
-        } else if (OF_NODES.contains(path)) {
-            return ofNode(path + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
+        } else if (FORWARDED_PATHS.contains(path)) {
+            return forwardToNode(path + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
         }
         WebFile file = WebFile.find(path.equals("/") ? "dashboard/index.html" : path.substring(1));
         if (file == null) {
-            return Response.sentence(404, "There is nothing at this path. Each node has an HTTP port of its own.");
+            return Response.message(404, "There is nothing at this path. Each node has an HTTP port of its own.");
         }
         String link = "  <a href=\"#playground\">Playground</a>\n    </nav>";
         return new Response(
                 200, file.mediaType(), path.equals("/") ? file.text().replace("</nav>", link) : file.text());
     }
 
-    private Response ofNode(String pathAndQuery) throws InterruptedException {
+    private Response forwardToNode(String pathAndQuery) throws InterruptedException {
         for (int node = 0; node < nodes; node++) {
             try {
                 HttpResponse<byte[]> answer = inspector.fetch(node, pathAndQuery);
@@ -150,7 +150,7 @@ public final class PlaygroundServer implements AutoCloseable {
                 // Try the next node.
             }
         }
-        return Response.sentence(503, "No node answers.");
+        return Response.message(503, "No node answers.");
     }
 
     @Override

@@ -5,7 +5,7 @@ final class Refusal extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    Refusal(String sentence) {
-        super(sentence);
+    Refusal(String message) {
+        super(message);
     }
 }

@@ -122,7 +122,7 @@ public final class Client implements AutoCloseable {
 
     private Recorded answered(Sent command, Reply outer) {
         long endNanos = System.nanoTime();
-        boolean hasTrace = command.isTraced() && outer instanceof Reply.Listing;
+        boolean hasTrace = command.isTraced() && outer instanceof Reply.Array;
         Reply reply = hasTrace ? fieldOf(outer, "reply") : outer;
         if (reply instanceof Reply.Failure failure) {
             boolean isUnknown = failure.code().equals("UNKNOWN");
@@ -182,11 +182,11 @@ public final class Client implements AutoCloseable {
     }
 
     private static double millisOf(Reply micros) {
-        return micros instanceof Reply.Whole(var number) ? number / MICROS_PER_MILLI : 0;
+        return micros instanceof Reply.Int(var number) ? number / MICROS_PER_MILLI : 0;
     }
 
     static List<Reply> elementsOf(Reply reply) {
-        return reply instanceof Reply.Listing(var elements) ? elements : List.of();
+        return reply instanceof Reply.Array(var elements) ? elements : List.of();
     }
 
     /// Returns a field of a map, which RESP2 sends as a list of alternating names and values.

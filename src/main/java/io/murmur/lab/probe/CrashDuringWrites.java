@@ -28,7 +28,7 @@ public final class CrashDuringWrites {
             for (Client client : clients) {
                 client.ping();
             }
-            cluster.proxy().whileDeaf(node, () -> {
+            cluster.proxy().whileDroppingInbound(node, () -> {
                 for (int i = 0; i < items.size(); i++) {
                     clients.get(i).send(items.get(i), values.get(), false);
                 }

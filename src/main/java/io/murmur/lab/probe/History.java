@@ -131,7 +131,7 @@ public final class History {
         if (recorded.isWrite()) {
             return Replies.OK;
         } else if (recorded.item().protocol().isCommit()) {
-            return new Reply.Listing(values);
+            return new Reply.Array(values);
         }
         return values.isEmpty() ? Replies.NULL : values.getFirst();
     }

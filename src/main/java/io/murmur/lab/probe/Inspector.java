@@ -118,7 +118,7 @@ public final class Inspector implements AutoCloseable {
             connection.send(List.of("CLUSTER", "SLOTS"));
             for (Reply range : Client.elementsOf(connection.receive())) {
                 List<Reply> fields = Client.elementsOf(range);
-                if (fields.getFirst() instanceof Reply.Whole(var slot)) {
+                if (fields.getFirst() instanceof Reply.Int(var slot)) {
                     byFirstSlot.put(
                             slot, ports.indexOf(Client.elementsOf(fields.get(2)).get(1)));
                 }
@@ -154,9 +154,9 @@ public final class Inspector implements AutoCloseable {
     }
 
     /// Executes an action of `murmur plan`.
-    public void order(int node, String action, List<String> words) throws IOException, InterruptedException {
+    public void executePlanAction(int node, String action, List<String> arguments) throws IOException, InterruptedException {
         StringBuilder path = new StringBuilder("/plan?cluster=" + plan(node).cluster() + "&action=" + action);
-        words.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
+        arguments.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
         HttpRequest request = requestOf(node, path.toString())
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
@@ -171,7 +171,7 @@ public final class Inspector implements AutoCloseable {
         if (found.replicas().isEmpty()) {
             throw new IOException(nodes.get(node).name() + " cannot show its replica yet");
         }
-        Explanation.Led led = found.led();
+        Explanation.ConsensusDetails led = found.led();
         Stream<@Nullable String> values = led == null
                 ? found.versions().stream()
                         .filter(one -> one.kind().startsWith("value"))

@@ -24,7 +24,7 @@ final class DelayLine {
     private final Socket socket;
     private final Runnable close;
     private final BlockingQueue<Delayed> waiting = new LinkedBlockingQueue<>();
-    private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
+    private final Semaphore capacity = new Semaphore(WAITING_BYTES_MAX);
 
     /// The moving average of how late the writer thread wakes up. The thread compensates by asking to be woken that
     /// much earlier.
@@ -38,11 +38,11 @@ final class DelayLine {
     }
 
     void send(byte[] message, long delayNanos) throws IOException {
-        if (delayNanos == 0 && room.availablePermits() == WAITING_BYTES_MAX) {
+        if (delayNanos == 0 && capacity.availablePermits() == WAITING_BYTES_MAX) {
             // No message is queued or being written, so this thread can write the message directly.
             socket.getOutputStream().write(message);
         } else {
-            room.acquireUninterruptibly(message.length);
+            capacity.acquireUninterruptibly(message.length);
             waiting.add(new Delayed(ByteBuffer.wrap(message), System.nanoTime() + delayNanos));
         }
     }
@@ -56,12 +56,12 @@ final class DelayLine {
         try {
             for (Delayed next = takeWhenDue(); next.message().hasRemaining(); next = takeWhenDue()) {
                 socket.getOutputStream().write(next.message().array());
-                room.release(next.message().remaining());
+                capacity.release(next.message().remaining());
             }
         } catch (IOException | InterruptedException _) {
             // The receiver has disconnected. Unblock a sender that waits for queue capacity. It will find its own
             // socket closed.
-            room.release(2 * WAITING_BYTES_MAX);
+            capacity.release(2 * WAITING_BYTES_MAX);
         } finally {
             close.run();
         }

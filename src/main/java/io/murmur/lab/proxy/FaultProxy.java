@@ -29,7 +29,7 @@ public final class FaultProxy implements AutoCloseable {
     public record Route(int internal, int links, NodePlace.BehindProxy behind) {}
 
     private final List<Route> routes;
-    private final Callers callers;
+    private final Senders senders;
     private final AtomicReferenceArray<LinkQuality> qualities;
     private final Map<Integer, List<ServerSocket>> listeners = new TreeMap<>();
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
@@ -38,7 +38,7 @@ public final class FaultProxy implements AutoCloseable {
     /// Creates a proxy with perfect links. It does not listen yet.
     public FaultProxy(List<Route> routes) {
         this.routes = List.copyOf(routes);
-        this.callers = new Callers(routes.stream().map(Route::links).toList());
+        this.senders = new Senders(routes.stream().map(Route::links).toList());
         this.qualities =
                 new AtomicReferenceArray<>(Collections.nCopies(routes.size() * routes.size(), LinkQuality.PERFECT)
                         .toArray(LinkQuality[]::new));
@@ -124,7 +124,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /// Runs a task while all messages to the node are dropped. Messages from the node still arrive.
-    public void whileDeaf(int node, Interruptible task) throws IOException, InterruptedException {
+    public void whileDroppingInbound(int node, Interruptible task) throws IOException, InterruptedException {
         int size = routes.size();
         List<LinkQuality> before =
                 IntStream.range(0, size).mapToObj(from -> quality(from, node)).toList();
@@ -156,8 +156,8 @@ public final class FaultProxy implements AutoCloseable {
         relays.forEach(Relay::close);
     }
 
-    Callers callers() {
-        return callers;
+    Senders senders() {
+        return senders;
     }
 
     void report(Transit transit) {

@@ -22,7 +22,7 @@ final class Relay {
     private final int callee;
     private final Socket front;
     private final Socket back = new Socket();
-    private volatile int caller = Callers.UNKNOWN;
+    private volatile int caller = Senders.UNKNOWN;
 
     /// @param front the connection from the caller
     Relay(FaultProxy proxy, Framing framing, int callee, Socket front) {
@@ -62,15 +62,15 @@ final class Relay {
 
     private void pass(byte[] message, boolean isFromCaller, DelayLine line, RandomGenerator random) throws IOException {
         FrameOutline frame = framing.frameIn(message);
-        int sender = isFromCaller ? proxy.callers().identify(frame, framing.processOf(message)) : Callers.UNKNOWN;
-        if (sender != Callers.UNKNOWN) {
+        int sender = isFromCaller ? proxy.senders().identify(frame, framing.processOf(message)) : Senders.UNKNOWN;
+        if (sender != Senders.UNKNOWN) {
             caller = sender;
         }
         LinkQuality quality = quality(isFromCaller);
         if (quality.isCut()) {
             return;
         }
-        if (frame != null && sender != Callers.UNKNOWN) {
+        if (frame != null && sender != Senders.UNKNOWN) {
             proxy.report(new Transit(sender, callee, message.length, frame.kinds()));
         }
         line.send(message, quality.delayNanos(message.length, random));
@@ -78,7 +78,7 @@ final class Relay {
 
     private LinkQuality quality(boolean isFromCaller) {
         int known = caller;
-        if (known == Callers.UNKNOWN) {
+        if (known == Senders.UNKNOWN) {
             return LinkQuality.PERFECT;
         }
         return isFromCaller ? proxy.quality(known, callee) : proxy.quality(callee, known);

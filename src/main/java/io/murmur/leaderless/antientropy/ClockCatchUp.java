@@ -50,14 +50,14 @@ public final class ClockCatchUp implements ExchangePhase {
         DONE
     }
 
-    private final Kit kit;
+    private final Context context;
     private final List<Integer> partitions;
     private final @Nullable PartitionClock copied;
     private final PartitionClock fetched = new PartitionClock();
-    private final TreeMap<Integer, Catching> left = new TreeMap<>();
+    private final TreeMap<Integer, PartitionProgress> remaining = new TreeMap<>();
     /// Dots to adopt once all pages so far are stored.
     private final ArrayDeque<FetchedObjects.Adoption> adoptions = new ArrayDeque<>();
-    private final TreeMap<Integer, FetchedObjects.Standing> standings = new TreeMap<>();
+    private final TreeMap<Integer, FetchedObjects.ReplicaEpochs> standings = new TreeMap<>();
     private final List<Integer> caughtUp = new ArrayList<>();
     private final List<Integer> alike = new ArrayList<>();
     private final List<Integer> differentDespiteClocks = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class ClockCatchUp implements ExchangePhase {
     private long askSelfNanos;
 
     /// The progress of one partition in which events may be missing.
-    private static final class Catching {
+    private static final class PartitionProgress {
         private ReplicaClock own;
         private PartitionClock known = new PartitionClock();
         private final PartitionClock looked = new PartitionClock();
@@ -78,7 +78,7 @@ public final class ClockCatchUp implements ExchangePhase {
 
         private final @Nullable PartitionClock copied;
 
-        Catching(ReplicaClock own, @Nullable PartitionClock copied) {
+        PartitionProgress(ReplicaClock own, @Nullable PartitionClock copied) {
             this.copied = copied;
             this.own = own;
             refresh(own);
@@ -95,36 +95,36 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    /// @param kit the context of the exchange, which names the peer
-    public ClockCatchUp(Kit kit, List<Integer> partitions) {
-        this(kit, partitions, null);
+    /// @param context the context of the exchange, which names the peer
+    public ClockCatchUp(Context context, List<Integer> partitions) {
+        this(context, partitions, null);
     }
 
     /// @param copied the events that need not be fetched, or null to use this node's clock instead. Allowed only
     ///     with a single partition. The fetched events are added to it once all of them are stored
-    ClockCatchUp(Kit kit, List<Integer> partitions, @Nullable PartitionClock copied) {
+    ClockCatchUp(Context context, List<Integer> partitions, @Nullable PartitionClock copied) {
         this.copied = copied;
-        this.kit = kit;
+        this.context = context;
         this.partitions = List.copyOf(partitions);
     }
 
     @Override
     public void begin(Now now, Outputs<ExchangeNotice> out) {
-        askSelfNanos = now.nanosAfterMillis(kit.settings().settleMillis());
+        askSelfNanos = now.nanosAfterMillis(context.settings().settleMillis());
     }
 
     @Override
     public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (phase == Phase.ASKING_SELF && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
             askSelfNanos = now.nanosAfterMillis(REFRESH_MILLIS);
-            clocks.forEach(this::show);
+            clocks.forEach(this::updateOwnClock);
             fetchNext(now, out);
         } else if (phase == Phase.FETCHING && reply instanceof SyncReply.MissingSent sent) {
             held = sent;
             phase = Phase.HOLDING;
             advance(now, out);
         } else {
-            kit.requests().reject(reply);
+            context.requests().reject(reply);
         }
     }
 
@@ -143,13 +143,13 @@ public final class ClockCatchUp implements ExchangePhase {
                 }
             }
             case STORING -> {
-                if (kit.stores().isDone()) {
-                    kit.budget().end(now);
+                if (context.stores().isDone()) {
+                    context.budget().end(now);
                     fetchNext(now, out);
                 }
             }
             case ENDING -> {
-                if (hasStoredAll(now, out) && kit.stores().isDone()) {
+                if (hasStoredAll(now, out) && context.stores().isDone()) {
                     phase = Phase.DONE;
                     if (copied != null && !caughtUp().isEmpty()) {
                         copied.addAll(fetched);
@@ -162,35 +162,35 @@ public final class ClockCatchUp implements ExchangePhase {
 
     private void askSelf(List<Integer> of, Now now, Outputs<ExchangeNotice> out) {
         phase = Phase.ASKING_SELF;
-        var request = new SyncRequest.ShowClocks(kit.requests().correlation(), of);
-        kit.requests().ask(kit.self(), request, now, out);
+        var request = new SyncRequest.ShowClocks(context.requests().correlation(), of);
+        context.requests().ask(context.self(), request, now, out);
     }
 
-    private void show(ReplicaClock clock) {
-        standings.put(clock.partition(), FetchedObjects.Standing.of(clock));
-        Catching catching = left.get(clock.partition());
-        if (catching == null) {
-            left.put(clock.partition(), new Catching(clock, copied));
+    private void updateOwnClock(ReplicaClock clock) {
+        standings.put(clock.partition(), FetchedObjects.ReplicaEpochs.of(clock));
+        PartitionProgress progress = remaining.get(clock.partition());
+        if (progress == null) {
+            remaining.put(clock.partition(), new PartitionProgress(clock, copied));
         } else {
-            catching.refresh(clock);
+            progress.refresh(clock);
         }
     }
 
     private void fetchNext(Now now, Outputs<ExchangeNotice> out) {
-        if (left.isEmpty()) {
+        if (remaining.isEmpty()) {
             phase = Phase.ENDING;
             advance(now, out);
-        } else if (!kit.budget().hasRoom(now)) {
+        } else if (!context.budget().mayProceed(now)) {
             phase = Phase.WAITING_FOR_BUDGET;
         } else if (now.hasReached(askSelfNanos)) {
-            askSelf(List.copyOf(left.keySet()), now, out);
+            askSelf(List.copyOf(remaining.keySet()), now, out);
         } else {
             phase = Phase.FETCHING;
             List<ReplicaClock> known =
-                    left.values().stream().map(Catching::asKnown).toList();
-            int bytes = kit.budget().begin(kit.settings().pageBytes(), now);
-            var request = new SyncRequest.SendMissing(kit.requests().correlation(), known, bytes);
-            kit.requests().ask(kit.peer(), request, now, out);
+                    remaining.values().stream().map(PartitionProgress::asKnown).toList();
+            int bytes = context.budget().begin(context.settings().pageBytes(), now);
+            var request = new SyncRequest.SendMissing(context.requests().correlation(), known, bytes);
+            context.requests().ask(context.peer(), request, now, out);
         }
     }
 
@@ -198,28 +198,28 @@ public final class ClockCatchUp implements ExchangePhase {
         held = null;
         long bytes = 0;
         for (KeyedObject fetched : sent.objects()) {
-            Catching catching = left.get(fetched.partition());
-            if (catching == null) {
-                kit.requests().fail("the peer sent an object that was not asked for");
+            PartitionProgress progress = remaining.get(fetched.partition());
+            if (progress == null) {
+                context.requests().fail("the peer sent an object that was not asked for");
                 return;
             }
             bytes += fetched.object().encoded().length;
-            kit.stores().merge(fetched, FetchedObjects.Standing.of(catching.own), now, out);
-            fetched.object().siblings().forEach(sibling -> catching.merged.add(sibling.dot()));
+            context.stores().merge(fetched, FetchedObjects.ReplicaEpochs.of(progress.own), now, out);
+            fetched.object().siblings().forEach(sibling -> progress.merged.add(sibling.dot()));
         }
-        kit.budget().spend(bytes);
+        context.budget().spend(bytes);
         if (!sent.objects().isEmpty()) {
-            out.publish(new ExchangeNotice.Fetched(kit.peer(), sent.objects().size(), bytes, true));
+            out.publish(new ExchangeNotice.Fetched(context.peer(), sent.objects().size(), bytes, true));
         }
         sent.replicas().forEach(this::note);
         // The peer is in another epoch of the partition map, or is no longer a replica.
         if (sent.replicas().isEmpty()) {
-            left.clear();
+            remaining.clear();
         }
-        if (!kit.settings().safeguards().has(Safeguard.ADOPT_WHEN_STORED)) {
+        if (!context.settings().safeguards().has(Safeguard.ADOPT_WHEN_STORED)) {
             adopt(now, out);
         }
-        if (kit.budget().isAlone()) {
+        if (context.budget().hasNoClients()) {
             fetchNext(now, out);
         } else {
             phase = Phase.STORING;
@@ -228,46 +228,46 @@ public final class ClockCatchUp implements ExchangePhase {
     }
 
     private void note(SyncReply.Looked looked) {
-        Catching catching = left.get(looked.partition());
-        if (catching == null) {
+        PartitionProgress progress = remaining.get(looked.partition());
+        if (progress == null) {
             return;
         }
-        catching.known.addAll(looked.dots());
-        catching.looked.addAll(looked.dots());
+        progress.known.addAll(looked.dots());
+        progress.looked.addAll(looked.dots());
         if (copied != null) {
             fetched.addAll(looked.dots());
         }
-        boolean adopts = looked.complete() || !kit.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
+        boolean adopts = looked.complete() || !context.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
         if (adopts) {
-            planToAdopt(catching);
+            planToAdopt(progress);
         }
         if (looked.complete()) {
-            judge(catching, looked);
+            classify(progress, looked);
         }
         // No progress: the peer cannot read the rows of the missing events. Another replica may be able to.
         if (looked.complete() || looked.dots().isEmpty()) {
-            left.remove(looked.partition());
+            remaining.remove(looked.partition());
         }
     }
 
     /// Classifies a finished partition. The Merkle roots of the two nodes can be compared only if no events were
     /// missing. Otherwise the roots describe different moments.
-    private void judge(Catching catching, SyncReply.Looked looked) {
-        boolean sameClock = catching.looked.isEmpty() && looked.coversKnown();
+    private void classify(PartitionProgress progress, SyncReply.Looked looked) {
+        boolean sameClock = progress.looked.isEmpty() && looked.coversKnown();
         int partition = looked.partition();
         caughtUp.add(partition);
         if (!sameClock) {
             unexplained.add(partition);
-        } else if (catching.own.root() == looked.root()) {
+        } else if (progress.own.root() == looked.root()) {
             alike.add(partition);
         } else {
             differentDespiteClocks.add(partition);
         }
     }
 
-    private void planToAdopt(Catching catching) {
-        ReplicaClock own = catching.own;
-        catching.looked.minus(catching.merged).byActor().forEach((actor, counters) -> {
+    private void planToAdopt(PartitionProgress progress) {
+        ReplicaClock own = progress.own;
+        progress.looked.minus(progress.merged).byActor().forEach((actor, counters) -> {
             for (int i = 0; i < counters.intervals(); i++) {
                 long from = counters.from(i);
                 adoptions.add(new FetchedObjects.Adoption(own.partition(), own.epoch(), actor, from, counters.to(i)));
@@ -278,7 +278,7 @@ public final class ClockCatchUp implements ExchangePhase {
     /// Returns whether all pages so far are stored and no adoption is left to send. Once the pages are stored, it
     /// sends the adoptions of finished partitions.
     private boolean hasStoredAll(Now now, Outputs<ExchangeNotice> out) {
-        if (kit.stores().isDone()) {
+        if (context.stores().isDone()) {
             adopt(now, out);
             return adoptions.isEmpty();
         }
@@ -288,20 +288,20 @@ public final class ClockCatchUp implements ExchangePhase {
     private void adopt(Now now, Outputs<ExchangeNotice> out) {
         for (int i = 0; i < ADOPTIONS_AT_ONCE && !adoptions.isEmpty(); i++) {
             FetchedObjects.Adoption next = adoptions.remove();
-            if (!kit.stores().isLeftOut(next.partition())) {
-                kit.stores().adopt(next, now, out);
+            if (!context.stores().isIncomplete(next.partition())) {
+                context.stores().adopt(next, now, out);
             }
         }
     }
 
     /// Returns the partitions in which this node has applied every event that the peer had applied.
     public List<Integer> caughtUp() {
-        caughtUp.removeIf(kit.stores()::isLeftOut);
+        caughtUp.removeIf(context.stores()::isIncomplete);
         return caughtUp;
     }
 
     /// Returns the state of this node's replicas when it was last read.
-    SortedMap<Integer, FetchedObjects.Standing> standings() {
+    SortedMap<Integer, FetchedObjects.ReplicaEpochs> standings() {
         return standings;
     }
 

@@ -27,21 +27,21 @@ final class Comparison implements ExchangePhase {
 
     private static final int SYMBOLS_MAX = 8192;
 
-    private final Kit kit;
-    private final Scope own;
-    private final Scope peers;
+    private final Context context;
+    private final Scope ownScope;
+    private final Scope peerScope;
     private ItemList mine = new ItemList();
     private boolean isListed;
     private int symbols;
-    private boolean isTooMuch;
+    private boolean isTooLarge;
     private @Nullable ItemList difference;
 
-    /// @param own the scope for the request to this node
-    /// @param peers the scope for the request to the peer
-    Comparison(Kit kit, Scope own, Scope peers) {
-        this.kit = kit;
-        this.own = own;
-        this.peers = peers;
+    /// @param ownScope the scope for the request to this node
+    /// @param peerScope the scope for the request to the peer
+    Comparison(Context context, Scope ownScope, Scope peerScope) {
+        this.context = context;
+        this.ownScope = ownScope;
+        this.peerScope = peerScope;
     }
 
     @Override
@@ -50,8 +50,8 @@ final class Comparison implements ExchangePhase {
     }
 
     private void ask(boolean self, int wanted, Now now, Outputs<ExchangeNotice> out) {
-        var request = new SyncRequest.DescribeHoldings(kit.requests().correlation(), self ? own : peers, wanted);
-        kit.requests().ask(self ? kit.self() : kit.peer(), request, now, out);
+        var request = new SyncRequest.DescribeHoldings(context.requests().correlation(), self ? ownScope : peerScope, wanted);
+        context.requests().ask(self ? context.self() : context.peer(), request, now, out);
     }
 
     @Override
@@ -67,9 +67,9 @@ final class Comparison implements ExchangePhase {
         } else if (reply instanceof SyncReply.HoldingsSketched(_, var theirs)) {
             compare(theirs, now, out);
         } else if (reply instanceof SyncReply.Declined(_, var reason) && reason == Refusal.OVERLOADED) {
-            isTooMuch = true;
+            isTooLarge = true;
         } else {
-            kit.requests().reject(reply);
+            context.requests().reject(reply);
         }
     }
 
@@ -77,7 +77,7 @@ final class Comparison implements ExchangePhase {
         boolean listIsShorter = wanted * (long) Sketch.SYMBOL_BYTES >= mine.size() * (long) Long.BYTES;
         boolean lists = wanted > SYMBOLS_FIRST && (listIsShorter || wanted > SYMBOLS_MAX);
         if (lists && mine.size() > Responder.ITEMS_MAX) {
-            isTooMuch = true;
+            isTooLarge = true;
         } else {
             symbols = lists ? 0 : wanted;
             ask(false, symbols, now, out);
@@ -86,7 +86,7 @@ final class Comparison implements ExchangePhase {
 
     private void compare(Sketch theirs, Now now, Outputs<ExchangeNotice> out) {
         if (theirs.symbols() != symbols) {
-            kit.requests().fail("a sketch has " + theirs.symbols() + " symbols, not " + symbols);
+            context.requests().fail("a sketch has " + theirs.symbols() + " symbols, not " + symbols);
             return;
         }
         Sketch.Difference found = Sketch.of(mine.toArray(), theirs.symbols()).minus(theirs);
@@ -106,12 +106,12 @@ final class Comparison implements ExchangePhase {
 
     @Override
     public boolean isDone() {
-        return difference != null || isTooMuch;
+        return difference != null || isTooLarge;
     }
 
     /// Returns whether the difference is too large to be found. The caller must then compare a smaller scope.
-    boolean isTooMuch() {
-        return isTooMuch;
+    boolean isTooLarge() {
+        return isTooLarge;
     }
 
     /// Returns the items that only one of the two nodes has.

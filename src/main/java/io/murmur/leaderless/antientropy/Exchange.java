@@ -28,23 +28,23 @@ import org.jspecify.annotations.Nullable;
 /// 4. [KeyCatchUp] runs only if the clocks do not explain all differences.
 final class Exchange {
 
-    private final ExchangePhase.Kit kit;
+    private final ExchangePhase.Context context;
     private final ClusterState cluster;
     private ExchangePhase phase;
     private boolean done;
     private int differing;
-    private final TreeMap<Integer, FetchedObjects.Standing> suspects = new TreeMap<>();
+    private final TreeMap<Integer, FetchedObjects.ReplicaEpochs> suspects = new TreeMap<>();
 
     /// The partitions in which this node may still hold keys that the peer has purged. They are never reported as
     /// agreed. If such a key is written during a [KeyCatchUp], that phase mistakes the difference for a write in
     /// flight, so its result does not prove that the two nodes agree.
-    private final Set<Integer> unweeded = new TreeSet<>();
+    private final Set<Integer> notCleaned = new TreeSet<>();
 
     /// @param cluster the state of the cluster when the exchange begins
-    Exchange(ExchangePhase.Kit kit, ClusterState cluster) {
-        this.kit = kit;
+    Exchange(ExchangePhase.Context context, ClusterState cluster) {
+        this.context = context;
         this.cluster = cluster;
-        this.phase = new Comparison(kit, new Scope.Shared(kit.peer()), new Scope.Shared(kit.self()));
+        this.phase = new Comparison(context, new Scope.Shared(context.peer()), new Scope.Shared(context.self()));
     }
 
     void begin(Now now, Outputs<ExchangeNotice> out) {
@@ -52,21 +52,21 @@ final class Exchange {
     }
 
     void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (!done && kit.requests().isAnsweredBy(from, reply)) {
+        if (!done && context.requests().isAnsweredBy(from, reply)) {
             phase.answered(reply, now, out);
-            goOn(now, out);
+            endPhaseIfDone(now, out);
         }
     }
 
     void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (!done && kit.stored(reply)) {
+        if (!done && context.stored(reply)) {
             advance(now, out);
         }
     }
 
     void tick(Now now, Outputs<ExchangeNotice> out) {
         if (!done) {
-            kit.requests().tick(now, out);
+            context.requests().tick(now, out);
             advance(now, out);
         }
     }
@@ -76,23 +76,23 @@ final class Exchange {
         if (failure(now) == null) {
             phase.advance(now, out);
         }
-        goOn(now, out);
+        endPhaseIfDone(now, out);
     }
 
-    private void goOn(Now now, Outputs<ExchangeNotice> out) {
+    private void endPhaseIfDone(Now now, Outputs<ExchangeNotice> out) {
         String failure = failure(now);
         if (failure != null) {
             done = true;
-            out.publish(new ExchangeNotice.GivenUp(kit.peer(), failure));
+            out.publish(new ExchangeNotice.GivenUp(context.peer(), failure));
         } else if (phase.isDone()) {
             next(now, out);
         }
     }
 
     private @Nullable String failure(Now now) {
-        return phase instanceof Comparison partitions && partitions.isTooMuch()
+        return phase instanceof Comparison partitions && partitions.isTooLarge()
                 ? "too many partitions differ to be listed"
-                : kit.failure(now);
+                : context.failure(now);
     }
 
     private void next(Now now, Outputs<ExchangeNotice> out) {
@@ -104,7 +104,7 @@ final class Exchange {
                 if (keys.isAlike()) {
                     agree(
                             keys.partitions().stream()
-                                    .filter(partition -> !unweeded.contains(partition))
+                                    .filter(partition -> !notCleaned.contains(partition))
                                     .toList(),
                             now,
                             out);
@@ -123,7 +123,7 @@ final class Exchange {
         if (differ.isEmpty()) {
             end(out);
         } else {
-            begin(new ClockCatchUp(kit, List.copyOf(differ)), now, out);
+            begin(new ClockCatchUp(context, List.copyOf(differ)), now, out);
         }
     }
 
@@ -137,8 +137,8 @@ final class Exchange {
 
     private void agree(Collection<Integer> partitions, Now now, Outputs<ExchangeNotice> out) {
         if (!partitions.isEmpty()) {
-            kit.agreements().note(kit.peer(), partitions, now);
-            out.publish(new ExchangeNotice.Agreed(kit.peer(), List.copyOf(partitions)));
+            context.agreements().note(context.peer(), partitions, now);
+            out.publish(new ExchangeNotice.Agreed(context.peer(), List.copyOf(partitions)));
         }
     }
 
@@ -150,20 +150,20 @@ final class Exchange {
     private void afterClocks(ClockCatchUp clocks, Now now, Outputs<ExchangeNotice> out) {
         agree(clocks.alike(), now, out);
         if (!clocks.caughtUp().isEmpty()) {
-            out.publish(new ExchangeNotice.CaughtUp(kit.peer(), clocks.caughtUp()));
+            out.publish(new ExchangeNotice.CaughtUp(context.peer(), clocks.caughtUp()));
         }
         for (Integer partition : clocks.differentDespiteClocks()) {
             suspect(partition, clocks);
         }
         for (Integer partition : clocks.unexplained()) {
-            if (kit.agreements().isOverdue(kit.peer(), partition, now)) {
+            if (context.agreements().isOverdue(context.peer(), partition, now)) {
                 suspect(partition, clocks);
             }
         }
-        kit.agreements().limit(kit.peer(), suspects, kit.settings().partitionsMax());
-        boolean weeds = !kit.isWhole() && kit.settings().safeguards().has(Safeguard.WEED_AFTER_LOSS);
-        if (weeds && !clocks.caughtUp().isEmpty()) {
-            begin(new PurgedKeyCleanup(kit, clocks.caughtUp(), cluster), now, out);
+        context.agreements().limit(context.peer(), suspects, context.settings().partitionsMax());
+        boolean needsCleanup = !context.hasLostNoData() && context.settings().safeguards().has(Safeguard.DROP_PURGED_AFTER_LOSS);
+        if (needsCleanup && !clocks.caughtUp().isEmpty()) {
+            begin(new PurgedKeyCleanup(context, clocks.caughtUp(), cluster), now, out);
         } else {
             catchUpByKeys(now, out);
         }
@@ -171,18 +171,18 @@ final class Exchange {
 
     private void afterCleanup(PurgedKeyCleanup cleanup, Now now, Outputs<ExchangeNotice> out) {
         List<Integer> compared = cleanup.partitions();
-        compared.forEach(partition -> kit.denials().noteAsked(kit.peer(), partition));
-        List<Integer> weeded = compared.stream().filter(cleanup::hasAskedEnough).toList();
-        out.publish(new ExchangeNotice.PurgedRemoved(kit.peer(), compared, weeded));
-        if (kit.settings().safeguards().has(Safeguard.AGREE_WHEN_WEEDED)) {
-            unweeded.addAll(suspects.keySet());
-            weeded.forEach(unweeded::remove);
+        compared.forEach(partition -> context.purgeEvidence().noteAsked(context.peer(), partition));
+        List<Integer> cleaned = compared.stream().filter(cleanup::hasAskedEnough).toList();
+        out.publish(new ExchangeNotice.PurgedRemoved(context.peer(), compared, cleaned));
+        if (context.settings().safeguards().has(Safeguard.AGREE_AFTER_DROPPING_PURGED)) {
+            notCleaned.addAll(suspects.keySet());
+            cleaned.forEach(notCleaned::remove);
         }
         catchUpByKeys(now, out);
     }
 
     private void suspect(Integer partition, ClockCatchUp clocks) {
-        FetchedObjects.Standing standing = clocks.standings().get(partition);
+        FetchedObjects.ReplicaEpochs standing = clocks.standings().get(partition);
         if (standing != null) {
             suspects.put(partition, standing);
         }
@@ -192,17 +192,17 @@ final class Exchange {
         if (suspects.isEmpty()) {
             end(out);
         } else {
-            begin(new KeyCatchUp(kit, suspects), now, out);
+            begin(new KeyCatchUp(context, suspects), now, out);
         }
     }
 
     private void end(Outputs<ExchangeNotice> out) {
         done = true;
-        out.publish(new ExchangeNotice.Ended(kit.peer(), differing));
+        out.publish(new ExchangeNotice.Ended(context.peer(), differing));
     }
 
     NodeId peer() {
-        return kit.peer();
+        return context.peer();
     }
 
     boolean isDone() {

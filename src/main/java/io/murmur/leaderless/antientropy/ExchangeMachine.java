@@ -41,7 +41,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     /// queue, a peer whose announcements always arrive at such a moment would never get an exchange.
     private final LinkedHashSet<NodeId> waiting = new LinkedHashSet<>();
 
-    private final PurgeEvidence denials = new PurgeEvidence();
+    private final PurgeEvidence purgeEvidence = new PurgeEvidence();
     private int sourcesNeeded;
     private @Nullable Exchange exchange;
     private final AnnouncePace pace;
@@ -78,7 +78,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     public void on(ExchangeInput input, ClusterState known, Now now, Outputs<ExchangeNotice> out) {
         cluster = known;
         switch (input) {
-            case ExchangeInput.Announced(var from, var announcement) -> judge(from, announcement, out);
+            case ExchangeInput.Announced(var from, var announcement) -> onAnnouncement(from, announcement, out);
             case ExchangeInput.Answered(var from, var reply) -> answered(from, reply, now, out);
             case ExchangeInput.Stored(var reply) -> {
                 if (exchange != null) {
@@ -89,7 +89,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
                 sourcesNeeded = needed;
                 budget.tick(clients);
                 if (needed == 0) {
-                    denials.forget();
+                    purgeEvidence.forget();
                 }
                 tick(changes, now, out);
             }
@@ -125,7 +125,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         }
     }
 
-    private void judge(NodeId from, SyncMessage.Announced announcement, Outputs<ExchangeNotice> out) {
+    private void onAnnouncement(NodeId from, SyncMessage.Announced announcement, Outputs<ExchangeNotice> out) {
         if (cluster.peers().contains(from)) {
             askHoldings(new Purpose(from, announcement), out);
         }
@@ -143,13 +143,13 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     private void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         Purpose purpose = from.equals(self) ? purposes.remove(reply.correlation()) : null;
         if (purpose != null && reply instanceof SyncReply.HoldingsListed holdings) {
-            described(purpose, holdings, now, out);
+            onOwnDigest(purpose, holdings, now, out);
         } else if (exchange != null) {
             exchange.answered(from, reply, now, out);
         }
     }
 
-    private void described(Purpose purpose, SyncReply.HoldingsListed holdings, Now now, Outputs<ExchangeNotice> out) {
+    private void onOwnDigest(Purpose purpose, SyncReply.HoldingsListed holdings, Now now, Outputs<ExchangeNotice> out) {
         long sum = Items.sumOf(holdings.items());
         NodeId peer = purpose.peer();
         SyncMessage.Announced theirs = purpose.announced();
@@ -166,11 +166,11 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
             out.publish(new ExchangeNotice.Agreed(peer, all));
         } else {
             pace.differs(now);
-            follow(peer, holdings.applied() > theirs.applied(), now, out);
+            startOrQueue(peer, holdings.applied() > theirs.applied(), now, out);
         }
     }
 
-    private void follow(NodeId peer, boolean isAhead, Now now, Outputs<ExchangeNotice> out) {
+    private void startOrQueue(NodeId peer, boolean isAhead, Now now, Outputs<ExchangeNotice> out) {
         if (!isWorthAsking(peer, isAhead)) {
             return;
         }
@@ -193,7 +193,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
 
     private void start(NodeId peer, Now now, Outputs<ExchangeNotice> out) {
         var requests = new RequestSender(settings.askAgainMillis(), settings.asksMax(), dialogues.open());
-        var kit = new ExchangePhase.Kit(
+        var context = new ExchangePhase.Context(
                 self,
                 peer,
                 settings,
@@ -201,10 +201,10 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
                 new FetchedObjects(self, requests),
                 budget,
                 agreements,
-                denials,
+                purgeEvidence,
                 sourcesNeeded);
         waiting.remove(peer);
-        exchange = new Exchange(kit, cluster);
+        exchange = new Exchange(context, cluster);
         exchange.begin(now, out);
     }
 }

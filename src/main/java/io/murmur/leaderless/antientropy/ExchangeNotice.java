@@ -26,11 +26,11 @@ public sealed interface ExchangeNotice extends Message {
     /// This node, which lost data, has compared these partitions with `peer`. It has removed all keys that `peer`
     /// and enough other nodes know to be purged.
     ///
-    /// @param weeded the partitions for which enough nodes have been asked, so that their cleanup is complete
-    record PurgedRemoved(NodeId peer, List<Integer> partitions, List<Integer> weeded) implements ExchangeNotice {
+    /// @param cleaned the partitions for which enough nodes have been asked, so that their cleanup is complete
+    record PurgedRemoved(NodeId peer, List<Integer> partitions, List<Integer> cleaned) implements ExchangeNotice {
         public PurgedRemoved {
             partitions = List.copyOf(partitions);
-            weeded = List.copyOf(weeded);
+            cleaned = List.copyOf(cleaned);
         }
     }
 

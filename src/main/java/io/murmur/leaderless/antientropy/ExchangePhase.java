@@ -15,7 +15,7 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
     ///
     /// @param sourcesNeeded the number of peers with which this node must catch up because it lost data, or 0 if it
     ///     lost none
-    record Kit(
+    record Context(
             NodeId self,
             NodeId peer,
             ExchangeSettings settings,
@@ -23,17 +23,17 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
             FetchedObjects stores,
             Budget budget,
             SyncTimes agreements,
-            PurgeEvidence denials,
+            PurgeEvidence purgeEvidence,
             int sourcesNeeded) {
 
         /// Creates the context for a phase that runs alone, without comparison and cleanup.
         ///
         /// @param requests a sender with its own correlation ids
-        public static Kit ofOne(
+        public static Context ofOne(
                 NodeId self, NodeId peer, ExchangeSettings settings, RequestSender requests, Budget budget) {
             FetchedObjects stores = new FetchedObjects(self, requests);
             SyncTimes agreements = new SyncTimes(settings.compareAllMillis());
-            return new Kit(self, peer, settings, requests, stores, budget, agreements, new PurgeEvidence(), 0);
+            return new Context(self, peer, settings, requests, stores, budget, agreements, new PurgeEvidence(), 0);
         }
 
         /// Handles a reply from a replica of this node.
@@ -51,7 +51,7 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
         }
 
         /// Returns whether this node has lost no data.
-        boolean isWhole() {
+        boolean hasLostNoData() {
             return sourcesNeeded == 0;
         }
     }

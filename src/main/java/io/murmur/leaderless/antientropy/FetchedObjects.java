@@ -29,7 +29,7 @@ final class FetchedObjects {
     private final NodeId self;
     private final RequestSender requests;
     private final TreeMap<Long, Integer> waiting = new TreeMap<>();
-    private final TreeSet<Integer> left = new TreeSet<>();
+    private final TreeSet<Integer> incompletePartitions = new TreeSet<>();
     private long untilNanos;
     private @Nullable Refusal refusal;
 
@@ -41,21 +41,21 @@ final class FetchedObjects {
     /// The state of one of this node's replicas at the time before data was requested for it.
     ///
     /// @param epoch the partition's epoch in the partition map
-    record Standing(long epoch, long purgeEpoch) {
+    record ReplicaEpochs(long epoch, long purgeEpoch) {
 
-        static Standing of(ReplicaClock replica) {
-            return new Standing(replica.epoch(), replica.purgeEpoch());
+        static ReplicaEpochs of(ReplicaClock replica) {
+            return new ReplicaEpochs(replica.epoch(), replica.purgeEpoch());
         }
 
         /// Returns a state that makes the replica reject objects that it has seen purged. While this node lacks
         /// data, the peer may lack data too, and may still hold purged objects.
-        Standing outdated() {
-            return new Standing(epoch, OUTDATED);
+        ReplicaEpochs outdated() {
+            return new ReplicaEpochs(epoch, OUTDATED);
         }
     }
 
     /// Sends an object to the replica of its partition, to be merged.
-    void merge(KeyedObject fetched, Standing asked, Now now, Outputs<?> out) {
+    void merge(KeyedObject fetched, ReplicaEpochs asked, Now now, Outputs<?> out) {
         Routing routing = routing(fetched.partition(), asked.epoch(), now);
         out.send(
                 self,
@@ -106,7 +106,7 @@ final class FetchedObjects {
             // `SEEN_BEFORE` means that a key was purged since the request. The next exchange requests the object
             // again.
             case ReplicaReply.Refused(_, Refusal reason)
-            when reason == Refusal.ROTTEN || reason == Refusal.SEEN_BEFORE -> left.add(partition);
+            when reason == Refusal.ROTTEN || reason == Refusal.SEEN_BEFORE -> incompletePartitions.add(partition);
             case ReplicaReply.Refused(_, Refusal reason) -> refusal = reason;
             case ReplicaReply.StaleEpoch _ -> refusal = Refusal.NOT_AN_OWNER;
             case ReplicaReply.PurgeVoted _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
@@ -116,8 +116,8 @@ final class FetchedObjects {
 
     /// Returns whether an object of `partition` was not stored, because the local row of its key is corrupt or
     /// because a purge happened in the meantime.
-    boolean isLeftOut(int partition) {
-        return left.contains(partition);
+    boolean isIncomplete(int partition) {
+        return incompletePartitions.contains(partition);
     }
 
     boolean isDone() {

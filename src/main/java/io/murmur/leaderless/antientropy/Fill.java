@@ -22,22 +22,22 @@ final class Fill {
     ///
     /// @param copied the events that this move has copied so far, or null if the replica's own clock is used
     ///     instead
-    /// @param weeds whether this node may hold keys that the replicas have purged
+    /// @param needsCleanup whether this node may hold keys that the replicas have purged
     /// @param isLast whether this peer is the last one with which this node has to catch up
-    record Task(int partition, long epoch, @Nullable PartitionClock copied, boolean weeds, boolean isLast) {}
+    record Task(int partition, long epoch, @Nullable PartitionClock copied, boolean needsCleanup, boolean isLast) {}
 
-    private final ExchangePhase.Kit kit;
+    private final ExchangePhase.Context context;
     private final Task task;
     private final ClusterState cluster;
     private ExchangePhase phase;
     private boolean isEnding;
     private boolean failed;
 
-    Fill(ExchangePhase.Kit kit, Task task, ClusterState cluster) {
-        this.kit = kit;
+    Fill(ExchangePhase.Context context, Task task, ClusterState cluster) {
+        this.context = context;
         this.task = task;
         this.cluster = cluster;
-        this.phase = new ClockCatchUp(kit, List.of(task.partition()), task.copied());
+        this.phase = new ClockCatchUp(context, List.of(task.partition()), task.copied());
     }
 
     void begin(Now now, Outputs<ExchangeNotice> out) {
@@ -46,26 +46,26 @@ final class Fill {
     }
 
     void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (kit.requests().isAnsweredBy(from, reply)) {
+        if (context.requests().isAnsweredBy(from, reply)) {
             phase.answered(reply, now, out);
             advance(now, out);
         }
     }
 
     void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (kit.stored(reply)) {
+        if (context.stored(reply)) {
             advance(now, out);
         }
     }
 
     void tick(Now now, Outputs<ExchangeNotice> out) {
-        kit.requests().tick(now, out);
+        context.requests().tick(now, out);
         advance(now, out);
     }
 
     /// Checks for failures first: an object that could not be stored must not count as stored.
     private void advance(Now now, Outputs<ExchangeNotice> out) {
-        failed |= kit.failure(now) != null;
+        failed |= context.failure(now) != null;
         if (failed || isEnding) {
             return;
         }
@@ -77,13 +77,13 @@ final class Fill {
                 phase instanceof PurgedKeyCleanup cleanup ? cleanup.partitions() : ((ClockCatchUp) phase).caughtUp();
         if (done.isEmpty()) {
             failed = true;
-        } else if (task.weeds() && phase instanceof ClockCatchUp) {
-            phase = new PurgedKeyCleanup(kit, done, cluster);
+        } else if (task.needsCleanup() && phase instanceof ClockCatchUp) {
+            phase = new PurgedKeyCleanup(context, done, cluster);
             phase.begin(now, out);
         } else {
             isEnding = true;
-            if (task.weeds() && task.isLast()) {
-                kit.stores().joined(task.partition(), task.epoch(), now, out);
+            if (task.needsCleanup() && task.isLast()) {
+                context.stores().joined(task.partition(), task.epoch(), now, out);
             }
         }
     }
@@ -93,7 +93,7 @@ final class Fill {
     }
 
     NodeId peer() {
-        return kit.peer();
+        return context.peer();
     }
 
     boolean hasFailed() {
@@ -101,6 +101,6 @@ final class Fill {
     }
 
     boolean isDone() {
-        return failed || (isEnding && kit.stores().isDone());
+        return failed || (isEnding && context.stores().isDone());
     }
 }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class FillMachine implements ClusterMachine<FillMachine.Input, ExchangeNotice> {
 
     /// The pause after a failed attempt, for example because the peer did not reply or was in another epoch.
-    private static final long AGAIN_MILLIS = 100;
+    private static final long RETRY_DELAY_MILLIS = 100;
 
     /// The maximum number of clients for which a move slows down. A move thus gets at least half of the time, so
     /// that a busy cluster can still grow.
@@ -72,7 +72,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         private final long since;
         private final PartitionClock copied = new PartitionClock();
         private final Set<NodeId> sources = new TreeSet<>();
-        private PurgeEvidence denials = new PurgeEvidence();
+        private PurgeEvidence purgeEvidence = new PurgeEvidence();
         private long epoch;
         private int failures;
 
@@ -81,9 +81,9 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
 
         /// Forgets which peers this node has caught up with. The copied events are kept.
-        private void beginAnew() {
+        private void resetSources() {
             sources.clear();
-            denials = new PurgeEvidence();
+            purgeEvidence = new PurgeEvidence();
         }
     }
 
@@ -97,8 +97,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     private boolean catchesUpAll;
     private final TreeMap<Integer, Fill> running = new TreeMap<>();
     private int nextPartition;
-    private long restNanos;
-    private boolean rests;
+    private long pausedUntilNanos;
+    private boolean isPaused;
 
     public FillMachine(ExchangeSettings settings, NamespaceSource namespaces, DialogueTable dialogues) {
         this.settings = settings.settlingFor(0);
@@ -129,7 +129,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
             budget.tick(Math.min(clients, CLIENTS_MAX));
             followed = all == catchesUpAll ? followed : null;
             catchesUpAll = all;
-            rests &= !now.hasReached(restNanos);
+            isPaused &= !now.hasReached(pausedUntilNanos);
         }
         follow(cluster);
         for (Fill fill : List.copyOf(running.values())) {
@@ -142,7 +142,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 end(fill, now, out);
             }
         }
-        if (!rests && running.size() < Math.min(CATCHING_UP_MAX, open.size() - caughtUp.size())) {
+        if (!isPaused && running.size() < Math.min(CATCHING_UP_MAX, open.size() - caughtUp.size())) {
             beginNext(cluster, now, out);
         }
     }
@@ -175,7 +175,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
         if (progress.epoch != replicas.epoch()) {
             progress.epoch = replicas.epoch();
-            progress.beginAnew();
+            progress.resetSources();
             caughtUp.remove(partition);
         }
     }
@@ -192,12 +192,12 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         if (fill.hasFailed()) {
             progress.failures++;
             nextPartition = task.partition() + 1;
-            rests = true;
-            restNanos = now.nanosAfterMillis(AGAIN_MILLIS);
+            isPaused = true;
+            pausedUntilNanos = now.nanosAfterMillis(RETRY_DELAY_MILLIS);
             return;
         }
         progress.sources.add(fill.peer());
-        if (task.weeds()) {
+        if (task.needsCleanup()) {
             List<Integer> one = List.of(task.partition());
             out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), one, task.isLast() ? one : List.of()));
         }
@@ -234,7 +234,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
         if (progress.sources.size() >= needed || progress.sources.stream().anyMatch(cluster::isLost)) {
             // A replica was declared lost in the meantime, so start again with the remaining replicas.
-            progress.beginAnew();
+            progress.resetSources();
         }
         sources.removeIf(node -> progress.sources.contains(node) || !cluster.isReachable(node));
         if (sources.isEmpty()) {
@@ -248,7 +248,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 isJoining && replicas.isIn(Move.Stage.JOINT),
                 progress.sources.size() + 1 >= needed);
         var requests = new RequestSender(settings.askAgainMillis(), settings.asksMax(), dialogues.open());
-        var kit = new ExchangePhase.Kit(
+        var context = new ExchangePhase.Context(
                 cluster.self(),
                 sources.get(progress.failures % sources.size()),
                 settings,
@@ -256,9 +256,9 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 new FetchedObjects(cluster.self(), requests),
                 budget,
                 new SyncTimes(settings.compareAllMillis()),
-                progress.denials,
+                progress.purgeEvidence,
                 needed);
-        Fill fill = new Fill(kit, task, cluster);
+        Fill fill = new Fill(context, task, cluster);
         running.put(partition, fill);
         fill.begin(now, out);
     }
@@ -270,7 +270,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         boolean needsMany =
                 !replicas.isIn(Move.Stage.COPYING) && settings.safeguards().has(Safeguard.FILL_FROM_ENOUGH);
         int all = needsMany
-                ? Quorums.meeting(size, Math.min(size, namespaces.current().quorumMin()))
+                ? Quorums.intersecting(size, Math.min(size, namespaces.current().quorumMin()))
                 : 1;
         return isJoining ? all : all - 1;
     }

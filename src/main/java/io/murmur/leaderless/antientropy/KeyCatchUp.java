@@ -44,8 +44,8 @@ final class KeyCatchUp implements ExchangePhase {
         DONE
     }
 
-    private final Kit kit;
-    private final SortedMap<Integer, FetchedObjects.Standing> standings;
+    private final Context context;
+    private final SortedMap<Integer, FetchedObjects.ReplicaEpochs> standings;
     private List<Integer> partitions;
     private final List<Scope.Segment> segmentsLeft = new ArrayList<>();
     private List<Scope.Segment> segments = List.of();
@@ -58,12 +58,12 @@ final class KeyCatchUp implements ExchangePhase {
     private boolean isAlike = true;
 
     /// @param standings the state of this node's replicas in the partitions to compare
-    KeyCatchUp(Kit kit, SortedMap<Integer, FetchedObjects.Standing> standings) {
-        this.kit = kit;
+    KeyCatchUp(Context context, SortedMap<Integer, FetchedObjects.ReplicaEpochs> standings) {
+        this.context = context;
         this.standings = standings;
         this.partitions = List.copyOf(standings.keySet());
-        this.segmentsMax = kit.settings().segmentsMax();
-        this.comparison = new Comparison(kit, new Scope.Segments(partitions), new Scope.Segments(partitions));
+        this.segmentsMax = context.settings().segmentsMax();
+        this.comparison = new Comparison(context, new Scope.Segments(partitions), new Scope.Segments(partitions));
     }
 
     @Override
@@ -81,13 +81,13 @@ final class KeyCatchUp implements ExchangePhase {
                 }
             }
             case FETCHING -> fetched(reply, now, out);
-            case SETTLING, WAITING_FOR_BUDGET, STORING, DONE -> kit.requests().reject(reply);
+            case SETTLING, WAITING_FOR_BUDGET, STORING, DONE -> context.requests().reject(reply);
         }
     }
 
     private void compared(Now now, Outputs<ExchangeNotice> out) {
         ItemList difference = comparison.difference();
-        if (comparison.isTooMuch()) {
+        if (comparison.isTooLarge()) {
             compareLess(now, out);
         } else if (phase == Phase.COMPARING_SEGMENTS) {
             segmentsLeft.addAll(Items.segmentsOf(difference));
@@ -95,7 +95,7 @@ final class KeyCatchUp implements ExchangePhase {
             compareNext(now, out);
         } else if (phase == Phase.COMPARING_KEYS) {
             differedBefore = difference.sorted();
-            settledNanos = now.nanosAfterMillis(kit.settings().settleMillis());
+            settledNanos = now.nanosAfterMillis(context.settings().settleMillis());
             phase = Phase.SETTLING;
         } else {
             wantWhatThePeerHas(difference);
@@ -107,14 +107,14 @@ final class KeyCatchUp implements ExchangePhase {
         if (phase == Phase.COMPARING_SEGMENTS && partitions.size() > 1) {
             partitions = partitions.subList(0, partitions.size() / 2);
             Scope fewer = new Scope.Segments(partitions);
-            comparison = new Comparison(kit, fewer, fewer);
+            comparison = new Comparison(context, fewer, fewer);
             comparison.begin(now, out);
         } else if (phase != Phase.COMPARING_SEGMENTS && segments.size() > 1) {
             segmentsMax = segments.size() / 2;
             segmentsLeft.addAll(0, segments);
             compareNext(now, out);
         } else {
-            kit.requests().fail("one segment has too many differences to compare at once");
+            context.requests().fail("one segment has too many differences to compare at once");
         }
     }
 
@@ -131,7 +131,7 @@ final class KeyCatchUp implements ExchangePhase {
 
     private void compareKeys(Phase as, Now now, Outputs<ExchangeNotice> out) {
         phase = as;
-        comparison = new Comparison(kit, new Scope.Keys(segments), new Scope.Keys(segments));
+        comparison = new Comparison(context, new Scope.Keys(segments), new Scope.Keys(segments));
         comparison.begin(now, out);
     }
 
@@ -151,41 +151,41 @@ final class KeyCatchUp implements ExchangePhase {
     private void fetchNext(Now now, Outputs<ExchangeNotice> out) {
         if (wanted.isEmpty()) {
             compareNext(now, out);
-        } else if (!kit.budget().hasRoom(now)) {
+        } else if (!context.budget().mayProceed(now)) {
             phase = Phase.WAITING_FOR_BUDGET;
         } else {
             phase = Phase.FETCHING;
             ItemList page = new ItemList();
             wanted.stream().limit(ITEMS_PER_PAGE).forEach(page::add);
             var request = new SyncRequest.SendObjects(
-                    kit.requests().correlation(),
+                    context.requests().correlation(),
                     segments,
                     page,
-                    kit.budget().begin(kit.settings().pageBytes(), now));
-            kit.requests().ask(kit.peer(), request, now, out);
+                    context.budget().begin(context.settings().pageBytes(), now));
+            context.requests().ask(context.peer(), request, now, out);
         }
     }
 
     private void fetched(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (!(reply instanceof SyncReply.ObjectsSent(_, var objects, var complete))) {
-            kit.requests().reject(reply);
+            context.requests().reject(reply);
             return;
         }
         long bytes = 0;
         int before = wanted.size();
         for (KeyedObject object : objects) {
-            FetchedObjects.Standing asked = standings.get(object.partition());
+            FetchedObjects.ReplicaEpochs asked = standings.get(object.partition());
             if (asked == null) {
-                kit.requests().fail("the peer sent an object of another partition");
+                context.requests().fail("the peer sent an object of another partition");
                 return;
             }
             bytes += object.object().encoded().length;
             wanted.remove(MerkleTree.itemOf(object.key().hash(), ObjectDigest.contentOf(object.object())));
-            kit.stores().merge(object, kit.isWhole() ? asked : asked.outdated(), now, out);
+            context.stores().merge(object, context.hasLostNoData() ? asked : asked.outdated(), now, out);
         }
-        kit.budget().spend(bytes);
+        context.budget().spend(bytes);
         if (!objects.isEmpty()) {
-            out.publish(new ExchangeNotice.Fetched(kit.peer(), objects.size(), bytes, false));
+            out.publish(new ExchangeNotice.Fetched(context.peer(), objects.size(), bytes, false));
         }
         // If the peer did not send a requested object, the object has changed in the meantime, and its new version
         // has another digest. This phase requests neither version again.
@@ -215,8 +215,8 @@ final class KeyCatchUp implements ExchangePhase {
             }
             case WAITING_FOR_BUDGET -> fetchNext(now, out);
             case STORING -> {
-                if (kit.stores().isDone()) {
-                    kit.budget().end(now);
+                if (context.stores().isDone()) {
+                    context.budget().end(now);
                     fetchNext(now, out);
                 }
             }

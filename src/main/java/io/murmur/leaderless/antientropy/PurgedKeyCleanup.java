@@ -59,7 +59,7 @@ final class PurgedKeyCleanup implements ExchangePhase {
         DONE
     }
 
-    private final Kit kit;
+    private final Context context;
     private final SortedSet<Integer> partitions;
     private final ClusterState cluster;
     private final ArrayDeque<Integer> partitionsLeft;
@@ -70,10 +70,10 @@ final class PurgedKeyCleanup implements ExchangePhase {
     private Comparison comparison;
     private Phase phase = Phase.COMPARING;
     private StoredObject own = StoredObject.ABSENT;
-    private FetchedObjects.@Nullable Standing standing;
+    private FetchedObjects.@Nullable ReplicaEpochs standing;
 
-    PurgedKeyCleanup(Kit kit, List<Integer> partitions, ClusterState cluster) {
-        this.kit = kit;
+    PurgedKeyCleanup(Context context, List<Integer> partitions, ClusterState cluster) {
+        this.context = context;
         this.partitions = new TreeSet<>(partitions);
         this.cluster = cluster;
         this.partitionsLeft = new ArrayDeque<>(partitions);
@@ -85,7 +85,7 @@ final class PurgedKeyCleanup implements ExchangePhase {
         while (some.size() < PARTITIONS_AT_ONCE && !partitionsLeft.isEmpty()) {
             some.add(partitionsLeft.remove());
         }
-        return new Comparison(kit, new Scope.Segments(some), new Scope.Segments(some));
+        return new Comparison(context, new Scope.Segments(some), new Scope.Segments(some));
     }
 
     @Override
@@ -98,8 +98,8 @@ final class PurgedKeyCleanup implements ExchangePhase {
         switch (phase) {
             case COMPARING -> {
                 comparison.answered(reply, now, out);
-                if (comparison.isTooMuch()) {
-                    kit.requests().fail("too many segments differ to be listed");
+                if (comparison.isTooLarge()) {
+                    context.requests().fail("too many segments differ to be listed");
                 } else if (comparison.isDone()) {
                     segmentsLeft.addAll(Items.segmentsOf(comparison.difference()));
                     listNext(now, out);
@@ -107,7 +107,7 @@ final class PurgedKeyCleanup implements ExchangePhase {
             }
             case LISTING_OWN, LISTING_PEERS -> listed(reply, now, out);
             case SHOWING_OWN, SHOWING_PEERS -> shown(reply, now, out);
-            case DROPPING, DONE -> kit.requests().reject(reply);
+            case DROPPING, DONE -> context.requests().reject(reply);
         }
     }
 
@@ -128,18 +128,18 @@ final class PurgedKeyCleanup implements ExchangePhase {
         }
         segments = List.copyOf(some);
         phase = Phase.LISTING_OWN;
-        kit.requests().ask(kit.self(), new SyncRequest.ListKeys(kit.requests().correlation(), segments), now, out);
+        context.requests().ask(context.self(), new SyncRequest.ListKeys(context.requests().correlation(), segments), now, out);
     }
 
     private void listed(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (!(reply instanceof SyncReply.KeysListed(_, var keys))) {
-            kit.requests().reject(reply);
+            context.requests().reject(reply);
         } else if (phase == Phase.LISTING_OWN) {
             ownKeys.clear();
             keys.forEach(key -> ownKeys.put(key.key(), key));
             phase = Phase.LISTING_PEERS;
-            kit.requests()
-                    .ask(kit.peer(), new SyncRequest.ListKeys(kit.requests().correlation(), segments), now, out);
+            context.requests()
+                    .ask(context.peer(), new SyncRequest.ListKeys(context.requests().correlation(), segments), now, out);
         } else {
             keys.forEach(key -> ownKeys.remove(key.key(), key));
             keysLeft.addAll(ownKeys.values());
@@ -157,13 +157,13 @@ final class PurgedKeyCleanup implements ExchangePhase {
     }
 
     private void show(ListedKey key, boolean self, Now now, Outputs<ExchangeNotice> out) {
-        var request = new SyncRequest.ShowKey(kit.requests().correlation(), key.partition(), key.key());
-        kit.requests().ask(self ? kit.self() : kit.peer(), request, now, out);
+        var request = new SyncRequest.ShowKey(context.requests().correlation(), key.partition(), key.key());
+        context.requests().ask(self ? context.self() : context.peer(), request, now, out);
     }
 
     private void shown(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (!(reply instanceof SyncReply.KeyShown(_, var object, var clock))) {
-            kit.requests().reject(reply);
+            context.requests().reject(reply);
         } else if (object == null || (phase == Phase.SHOWING_PEERS && !isOfReplica(clock))) {
             // A node that cannot read the object, or that may have handed it off, gives no evidence. The partition
             // therefore does not count as compared.
@@ -171,13 +171,13 @@ final class PurgedKeyCleanup implements ExchangePhase {
             showNext(now, out);
         } else if (phase == Phase.SHOWING_OWN) {
             own = object;
-            standing = FetchedObjects.Standing.of(clock);
+            standing = FetchedObjects.ReplicaEpochs.of(clock);
             phase = Phase.SHOWING_PEERS;
             show(keysLeft.getFirst(), false, now, out);
         } else {
             ListedKey key = keysLeft.remove();
             if (standing != null && supersedesSome(object)) {
-                kit.stores().merge(new KeyedObject(key.partition(), key.key(), object), standing, now, out);
+                context.stores().merge(new KeyedObject(key.partition(), key.key(), object), standing, now, out);
             }
             drop(key, PurgeRule.seenBefore(object, own, clock.clock()), now, out);
         }
@@ -185,7 +185,7 @@ final class PurgedKeyCleanup implements ExchangePhase {
 
     private boolean isOfReplica(ReplicaClock peers) {
         return peers.epoch() == cluster.epochOf(peers.partition())
-                && cluster.partitionMap().isReplica(kit.peer(), peers.partition());
+                && cluster.partitionMap().isReplica(context.peer(), peers.partition());
     }
 
     private boolean supersedesSome(StoredObject peers) {
@@ -198,15 +198,15 @@ final class PurgedKeyCleanup implements ExchangePhase {
         List<Dot> dropped = new ArrayList<>();
         for (Sibling sibling : purged) {
             Dot dot = sibling.dot();
-            kit.denials().note(kit.peer(), key.key(), dot);
-            if (kit.denials().count(key.key(), dot) >= denialsNeeded(key.partition())) {
+            context.purgeEvidence().note(context.peer(), key.key(), dot);
+            if (context.purgeEvidence().count(key.key(), dot) >= confirmationsNeeded(key.partition())) {
                 dropped.add(dot);
             }
         }
         phase = Phase.DROPPING;
         if (!dropped.isEmpty()) {
             long epoch = cluster.epochOf(key.partition());
-            kit.stores()
+            context.stores()
                     .removePurged(
                             new FetchedObjects.PurgedEvents(key.partition(), epoch, key.key(), dropped), now, out);
         }
@@ -215,16 +215,16 @@ final class PurgedKeyCleanup implements ExchangePhase {
 
     /// Returns the number of peers that must know that an event was purged. A partition may have fewer replicas
     /// than others while the replication factor changes, and lost nodes do not count.
-    private long denialsNeeded(int partition) {
+    private long confirmationsNeeded(int partition) {
         long others = cluster.replicasOf(partition).nodes().stream()
-                .filter(node -> !node.equals(kit.self()) && !cluster.isLost(node))
+                .filter(node -> !node.equals(context.self()) && !cluster.isLost(node))
                 .count();
-        return Math.min(others, kit.sourcesNeeded());
+        return Math.min(others, context.sourcesNeeded());
     }
 
     @Override
     public void advance(Now now, Outputs<ExchangeNotice> out) {
-        if (phase == Phase.DROPPING && kit.stores().isDone()) {
+        if (phase == Phase.DROPPING && context.stores().isDone()) {
             showNext(now, out);
         }
     }
@@ -232,14 +232,14 @@ final class PurgedKeyCleanup implements ExchangePhase {
     /// Returns the partitions that were completely compared with the peer.
     List<Integer> partitions() {
         return partitions.stream()
-                .filter(partition -> !kit.stores().isLeftOut(partition))
+                .filter(partition -> !context.stores().isIncomplete(partition))
                 .toList();
     }
 
     /// Returns whether enough peers have been asked, so that every key that they have purged is removed from this
     /// node.
     boolean hasAskedEnough(int partition) {
-        return kit.denials().asked(partition) >= denialsNeeded(partition);
+        return context.purgeEvidence().asked(partition) >= confirmationsNeeded(partition);
     }
 
     @Override

@@ -37,20 +37,20 @@ public final class Rebuild {
     /// For each partition, the peers with which this node has caught up.
     private final Map<Integer, Set<NodeId>> caughtUp = new TreeMap<>();
     /// The partitions from which all keys that the other replicas have purged are removed.
-    private final Set<Integer> weeded = new TreeSet<>();
+    private final Set<Integer> cleaned = new TreeSet<>();
 
     private final IntSupplier writeQuorumMin;
     /// The nodes that still had their data directories when all others were declared lost, or null if there was no
     /// such declaration.
-    private final @Nullable Set<NodeId> left;
-    private final Predicate<NodeId> isWhole;
+    private final @Nullable Set<NodeId> survivors;
+    private final Predicate<NodeId> isComplete;
     private final Safeguards safeguards;
 
     private Rebuild(
-            IntSupplier writeQuorumMin, @Nullable Set<NodeId> left, Predicate<NodeId> isWhole, Safeguards safeguards) {
+            IntSupplier writeQuorumMin, @Nullable Set<NodeId> survivors, Predicate<NodeId> isComplete, Safeguards safeguards) {
         this.writeQuorumMin = writeQuorumMin;
-        this.left = left;
-        this.isWhole = isWhole;
+        this.survivors = survivors;
+        this.isComplete = isComplete;
         this.safeguards = safeguards;
     }
 
@@ -63,17 +63,17 @@ public final class Rebuild {
 
     /// Starts tracking a rebuild after an operator has declared all data directories lost except some.
     ///
-    /// @param left the nodes that still had their data directories
-    /// @param isWhole tests whether a node's data is complete
-    public static Rebuild among(Set<NodeId> left, Predicate<NodeId> isWhole, Safeguards safeguards) {
-        return new Rebuild(() -> 1, left, isWhole, safeguards);
+    /// @param survivors the nodes that still had their data directories
+    /// @param isComplete tests whether a node's data is complete
+    public static Rebuild among(Set<NodeId> survivors, Predicate<NodeId> isComplete, Safeguards safeguards) {
+        return new Rebuild(() -> 1, survivors, isComplete, safeguards);
     }
 
     /// Returns how many other replicas are needed so that together they hold every acknowledged write.
     public static int sourcesNeeded(PartitionMap partitionMap, int writeQuorumMin) {
         return Math.min(
                 partitionMap.replicationFactor() - 1,
-                Quorums.meeting(partitionMap.replicationFactor(), writeQuorumMin));
+                Quorums.intersecting(partitionMap.replicationFactor(), writeQuorumMin));
     }
 
     /// Records the result of an exchange.
@@ -81,13 +81,13 @@ public final class Rebuild {
         switch (notice) {
             case ExchangeNotice.Agreed(var peer, var partitions) -> note(peer, partitions, partitions);
             case ExchangeNotice.CaughtUp(var peer, var partitions) -> {
-                if (!safeguards.has(Safeguard.WEED_AFTER_LOSS)) {
+                if (!safeguards.has(Safeguard.DROP_PURGED_AFTER_LOSS)) {
                     note(peer, partitions, partitions);
                 }
             }
             case ExchangeNotice.PurgedRemoved(var peer, var partitions, var enough) -> {
-                boolean oneIsEnough = left != null || !safeguards.has(Safeguard.WEED_WITH_ENOUGH);
-                if (isWhole.test(peer)) {
+                boolean oneIsEnough = survivors != null || !safeguards.has(Safeguard.DROP_PURGED_WITH_QUORUM);
+                if (isComplete.test(peer)) {
                     note(peer, partitions, oneIsEnough ? partitions : enough);
                 }
             }
@@ -99,14 +99,14 @@ public final class Rebuild {
     }
 
     private void note(NodeId peer, List<Integer> partitions, List<Integer> clean) {
-        weeded.addAll(clean);
+        cleaned.addAll(clean);
         partitions.forEach(partition ->
                 caughtUp.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer));
     }
 
     /// Returns how many other replicas must know that a key was purged before this node removes it.
     public int sourcesNeeded(ClusterState cluster) {
-        return left == null && safeguards.has(Safeguard.BOOTSTRAP_FROM_ENOUGH)
+        return survivors == null && safeguards.has(Safeguard.BOOTSTRAP_FROM_ENOUGH)
                 ? sourcesNeeded(cluster.partitionMap(), writeQuorumMin.getAsInt())
                 : 1;
     }
@@ -117,20 +117,20 @@ public final class Rebuild {
         List<NodeId> sources = sourcesOf(partition, cluster);
         int needed = neededOf(sources, cluster);
         sources.retainAll(caughtUp.getOrDefault(partition, Collections.emptySet()));
-        return sources.size() < needed || (needed > 0 && !weeded.contains(partition));
+        return sources.size() < needed || (needed > 0 && !cleaned.contains(partition));
     }
 
     private List<NodeId> sourcesOf(int partition, ClusterState cluster) {
         List<NodeId> sources = new ArrayList<>(cluster.replicasOf(partition).nodes());
         sources.removeIf(node -> node.equals(cluster.self()) || cluster.isLost(node));
-        if (left != null) {
-            sources.retainAll(left);
+        if (survivors != null) {
+            sources.retainAll(survivors);
         }
         return sources;
     }
 
     private int neededOf(List<NodeId> sources, ClusterState cluster) {
-        boolean needsAll = left != null && safeguards.has(Safeguard.RECOVER_FROM_ALL);
+        boolean needsAll = survivors != null && safeguards.has(Safeguard.RECOVER_FROM_ALL);
         return needsAll ? sources.size() : Math.min(sources.size(), sourcesNeeded(cluster));
     }
 

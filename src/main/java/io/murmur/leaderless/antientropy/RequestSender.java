@@ -6,7 +6,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Correlations;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 /// with each attempt, up to eight times its initial length, because a large reply can take long on a slow network.
 public final class RequestSender {
 
-    private static final int LONGER_MAX = 8;
+    private static final int BACKOFF_FACTOR_MAX = 8;
 
-    private final Patience patience;
+    private final RetryPolicy retryPolicy;
     private final Correlations correlations;
     private Poll poll;
-    private @Nullable SyncRequest open;
+    private @Nullable SyncRequest pending;
     private @Nullable String failure;
 
     /// Creates a sender without a pending request.
@@ -28,9 +28,9 @@ public final class RequestSender {
     /// @param askAgainMillis the timeout of the first attempt
     /// @param asksMax the number of attempts
     public RequestSender(long askAgainMillis, int asksMax, Correlations correlations) {
-        this.patience = new Patience(askAgainMillis, LONGER_MAX * askAgainMillis, asksMax);
+        this.retryPolicy = new RetryPolicy(askAgainMillis, BACKOFF_FACTOR_MAX * askAgainMillis, asksMax);
         this.correlations = correlations;
-        this.poll = new Poll(List.of(), 1, patience);
+        this.poll = new Poll(List.of(), 1, retryPolicy);
     }
 
     /// Returns a new correlation id.
@@ -39,23 +39,23 @@ public final class RequestSender {
     }
 
     public void ask(NodeId node, SyncRequest request, Now now, Outputs<?> out) {
-        poll = new Poll(List.of(node), 1, patience);
-        open = request;
-        poll.askWithinPatience(request, now, out);
+        poll = new Poll(List.of(node), 1, retryPolicy);
+        pending = request;
+        poll.askWithTimeout(request, now, out);
     }
 
     /// Returns whether `reply` belongs to the pending request. If so, the request is no longer pending.
     public boolean isAnsweredBy(NodeId from, SyncReply reply) {
-        boolean fits = open != null && poll.includes(from) && open.correlation() == reply.correlation();
+        boolean fits = pending != null && poll.includes(from) && pending.correlation() == reply.correlation();
         if (fits) {
-            open = null;
+            pending = null;
         }
         return fits;
     }
 
     public void tick(Now now, Outputs<?> out) {
-        if (open != null && poll.tick(now)) {
-            poll.askWithinPatience(open, now, out);
+        if (pending != null && poll.tick(now)) {
+            poll.askWithTimeout(pending, now, out);
         }
     }
 
@@ -77,12 +77,12 @@ public final class RequestSender {
     /// Returns whether a reply to the pending request may still arrive in time.
     public boolean isWaiting(Now now) {
         poll.tick(now);
-        return open != null && !poll.isOver();
+        return pending != null && !poll.isOver();
     }
 
     /// Returns why the exchange cannot continue, or null if it can. Either the pending request has used all its
     /// attempts, or [#fail] was called.
     public @Nullable String failure(Now now) {
-        return failure == null && open != null && !isWaiting(now) ? "no reply arrived" : failure;
+        return failure == null && pending != null && !isWaiting(now) ? "no reply arrived" : failure;
     }
 }

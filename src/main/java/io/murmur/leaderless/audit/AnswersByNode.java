@@ -17,24 +17,24 @@ import org.jspecify.annotations.Nullable;
 /// @param <P> the type of the items
 final class AnswersByNode<P extends Comparable<P>> {
 
-    private final SortedMap<NodeId, SortedMap<P, Long>> said = new TreeMap<>();
+    private final SortedMap<NodeId, SortedMap<P, Long>> valuesByNode = new TreeMap<>();
 
     /// Records that `node` has replied. An item that it does not report does not exist on that node.
-    void speaks(NodeId node) {
-        said.putIfAbsent(node, new TreeMap<>());
+    void replied(NodeId node) {
+        valuesByNode.putIfAbsent(node, new TreeMap<>());
     }
 
-    void add(NodeId node, P place, long what) {
-        said.computeIfAbsent(node, _ -> new TreeMap<>()).put(place, what);
+    void add(NodeId node, P item, long value) {
+        valuesByNode.computeIfAbsent(node, _ -> new TreeMap<>()).put(item, value);
     }
 
     /// Returns the value of an item on each replica that replied. The value is null if the item does not exist on
     /// that replica.
-    SortedMap<NodeId, @Nullable Long> of(P place, Predicate<NodeId> isReplica) {
+    SortedMap<NodeId, @Nullable Long> of(P item, Predicate<NodeId> isReplica) {
         SortedMap<NodeId, @Nullable Long> here = new TreeMap<>();
-        for (Map.Entry<NodeId, SortedMap<P, Long>> node : said.entrySet()) {
+        for (Map.Entry<NodeId, SortedMap<P, Long>> node : valuesByNode.entrySet()) {
             if (isReplica.test(node.getKey())) {
-                here.put(node.getKey(), node.getValue().get(place));
+                here.put(node.getKey(), node.getValue().get(item));
             }
         }
         return here;
@@ -42,14 +42,14 @@ final class AnswersByNode<P extends Comparable<P>> {
 
     /// Returns the items on which the replicas differ in the same way as in `before`.
     SortedSet<P> lasting(AnswersByNode<P> before, Function<P, Predicate<NodeId>> replicas) {
-        SortedSet<P> places = new TreeSet<>();
-        said.values().forEach(here -> places.addAll(here.keySet()));
+        SortedSet<P> items = new TreeSet<>();
+        valuesByNode.values().forEach(here -> items.addAll(here.keySet()));
         SortedSet<P> lasting = new TreeSet<>();
-        for (P place : places) {
-            SortedMap<NodeId, @Nullable Long> here = of(place, replicas.apply(place));
+        for (P item : items) {
+            SortedMap<NodeId, @Nullable Long> here = of(item, replicas.apply(item));
             boolean differ = here.values().stream().distinct().count() > 1;
-            if (differ && Objects.equals(here, before.of(place, replicas.apply(place)))) {
-                lasting.add(place);
+            if (differ && Objects.equals(here, before.of(item, replicas.apply(item)))) {
+                lasting.add(item);
             }
         }
         return lasting;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class Audit implements PeerInquiry<AuditReport> {
 
     private final AuditPlan plan;
-    private final AuditPhase.Kit kit;
-    private AuditPhase step;
+    private final AuditPhase.Context context;
+    private AuditPhase phase;
     private boolean isDone;
 
     /// Creates an audit. It sends no request until [#begin] is called.
@@ -23,60 +23,60 @@ public final class Audit implements PeerInquiry<AuditReport> {
         this.plan = plan;
         SortedSet<NodeId> nodes = new TreeSet<>();
         plan.partitions().forEach(partition -> nodes.addAll(plan.partitionMap().replicasOf(partition)));
-        this.kit = new AuditPhase.Kit(
+        this.context = new AuditPhase.Context(
                 settings, new AuditRequests(nodes, plan.away(), settings, correlations), new AuditFindings(plan));
-        this.step = new ClockComparison(kit);
+        this.phase = new ClockComparison(context);
     }
 
     @Override
     public void begin(Now now, Outputs<?> out) {
-        step.begin(now, out);
-        goOn(now, out);
+        phase.begin(now, out);
+        advancePhases(now, out);
     }
 
     @Override
     public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
-        if (!isDone && kit.requests().isAnsweredBy(from, reply)) {
-            step.answered(from, reply, now, out);
-            goOn(now, out);
+        if (!isDone && context.requests().isAnsweredBy(from, reply)) {
+            phase.answered(from, reply, now, out);
+            advancePhases(now, out);
         }
     }
 
     @Override
     public void tick(Now now, Outputs<?> out) {
         if (!isDone) {
-            kit.requests().tick(now, out);
-            step.tick(now, out);
-            goOn(now, out);
+            context.requests().tick(now, out);
+            phase.tick(now, out);
+            advancePhases(now, out);
         }
     }
 
-    private void goOn(Now now, Outputs<?> out) {
-        while (!isDone && step.isDone()) {
-            AuditPhase next = following();
+    private void advancePhases(Now now, Outputs<?> out) {
+        while (!isDone && phase.isDone()) {
+            AuditPhase next = nextPhase();
             if (next == null) {
                 isDone = true;
             } else {
-                step = next;
-                step.begin(now, out);
+                phase = next;
+                phase.begin(now, out);
             }
         }
     }
 
-    private @Nullable AuditPhase following() {
-        return switch (step) {
-            case ClockComparison _ when plan.reads() -> new RowReadCheck(kit);
-            case ClockComparison _, RowReadCheck _ -> new DifferingKeySearch(kit);
+    private @Nullable AuditPhase nextPhase() {
+        return switch (phase) {
+            case ClockComparison _ when plan.reads() -> new RowReadCheck(context);
+            case ClockComparison _, RowReadCheck _ -> new DifferingKeySearch(context);
             case DifferingKeySearch _ -> null;
         };
     }
 
     @Override
     public void breakOff() {
-        if (step instanceof RowReadCheck reading) {
+        if (phase instanceof RowReadCheck reading) {
             reading.breakOff();
-        } else if (step instanceof ClockComparison && plan.reads()) {
-            kit.findings().cases().forEach(AuditFindings.Case::leaveUnread);
+        } else if (phase instanceof ClockComparison && plan.reads()) {
+            context.findings().cases().forEach(AuditFindings.PartitionFindings::leaveUnread);
         }
     }
 
@@ -87,6 +87,6 @@ public final class Audit implements PeerInquiry<AuditReport> {
 
     @Override
     public AuditReport report() {
-        return kit.findings().report(kit.requests().silent(), isDone);
+        return context.findings().report(context.requests().silent(), isDone);
     }
 }

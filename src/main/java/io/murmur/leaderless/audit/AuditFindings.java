@@ -20,24 +20,24 @@ final class AuditFindings {
     private static final int FLAWS_MAX = 64;
 
     private final AuditPlan plan;
-    private final SortedMap<Integer, Case> cases = new TreeMap<>();
+    private final SortedMap<Integer, PartitionFindings> cases = new TreeMap<>();
     private final SortedMap<NodeId, Refusal> declined = new TreeMap<>();
 
     /// The results of one partition.
-    static final class Case {
+    static final class PartitionFindings {
         private final int partition;
         private final SortedMap<NodeId, Statement> statements = new TreeMap<>();
         private final List<Found> flaws = new ArrayList<>();
         private List<DifferingKey> keys = List.of();
         private Verdict verdict = Verdict.DIFFERENT;
-        private boolean isMoving;
+        private boolean isChanging;
         private boolean isUnread;
-        private boolean isNamed;
+        private boolean isSearchDone;
         private long moreFlaws;
         private long rows;
         private long bytes;
 
-        Case(int partition) {
+        PartitionFindings(int partition) {
             this.partition = partition;
         }
 
@@ -47,12 +47,12 @@ final class AuditFindings {
 
         /// Records the clock that a replica reported. If the replica reported a different clock before, clients
         /// are writing to the partition.
-        void state(Statement said) {
-            Statement before = statements.put(said.replica(), said);
-            isMoving |= before != null && before.clock() != said.clock();
+        void state(Statement statement) {
+            Statement before = statements.put(statement.replica(), statement);
+            isChanging |= before != null && before.clock() != statement.clock();
         }
 
-        void judge(Verdict found) {
+        void setVerdict(Verdict found) {
             verdict = found;
         }
 
@@ -89,16 +89,16 @@ final class AuditFindings {
         /// Records the result of the search for differing keys.
         ///
         /// @param isLasting whether the Merkle trees differed, and still differed in the same way after a pause
-        void name(List<DifferingKey> differing, boolean isLasting) {
-            isNamed = true;
+        void recordDifferingKeys(List<DifferingKey> differing, boolean isLasting) {
+            isSearchDone = true;
             keys = differing;
-            if (!isLasting && differing.isEmpty() && verdict == Verdict.DIFFERENT && isMoving) {
+            if (!isLasting && differing.isEmpty() && verdict == Verdict.DIFFERENT && isChanging) {
                 verdict = Verdict.UNSETTLED;
             }
         }
 
-        private Verdict whole() {
-            if (verdict == Verdict.DIFFERENT && isNamed) {
+        private Verdict finalVerdict() {
+            if (verdict == Verdict.DIFFERENT && isSearchDone) {
                 return verdict;
             }
             if (!flaws.isEmpty()) {
@@ -112,7 +112,7 @@ final class AuditFindings {
         private AuditReport.Partition report() {
             return new AuditReport.Partition(
                     partition,
-                    whole(),
+                    finalVerdict(),
                     List.copyOf(statements.values()),
                     keys,
                     flaws,
@@ -122,15 +122,15 @@ final class AuditFindings {
 
     AuditFindings(AuditPlan plan) {
         this.plan = plan;
-        plan.partitions().forEach(partition -> cases.put(partition, new Case(partition)));
+        plan.partitions().forEach(partition -> cases.put(partition, new PartitionFindings(partition)));
     }
 
-    List<Case> cases() {
+    List<PartitionFindings> cases() {
         return List.copyOf(cases.values());
     }
 
-    Case of(int partition) {
-        return cases.computeIfAbsent(partition, Case::new);
+    PartitionFindings of(int partition) {
+        return cases.computeIfAbsent(partition, PartitionFindings::new);
     }
 
     List<NodeId> replicasOf(int partition) {
@@ -147,7 +147,7 @@ final class AuditFindings {
 
     AuditReport report(SortedSet<NodeId> silent, boolean isFinished) {
         List<AuditReport.Partition> found =
-                cases.values().stream().map(Case::report).toList();
+                cases.values().stream().map(PartitionFindings::report).toList();
         return new AuditReport(found, List.copyOf(silent), declined, isFinished);
     }
 }

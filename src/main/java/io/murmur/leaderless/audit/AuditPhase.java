@@ -9,10 +9,10 @@ import io.murmur.machine.Outputs;
 sealed interface AuditPhase permits ClockComparison, RowReadCheck, DifferingKeySearch {
 
     /// The context that all phases of an audit share.
-    record Kit(AuditSettings settings, AuditRequests requests, AuditFindings findings) {
+    record Context(AuditSettings settings, AuditRequests requests, AuditFindings findings) {
 
         /// Returns whether `node` still replies to requests.
-        boolean speaks(NodeId node) {
+        boolean isResponsive(NodeId node) {
             return !requests.isSilent(node) && !findings.hasDeclined(node);
         }
     }

@@ -5,7 +5,7 @@ public final class AuditRefused extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    public AuditRefused(String sentence) {
-        super(sentence);
+    public AuditRefused(String message) {
+        super(message);
     }
 }

@@ -34,25 +34,25 @@ final class AuditRequests {
 
     /// Sends a request to `node`, which must not be silent.
     void ask(NodeId node, LongFunction<SyncRequest> request, Now now, Outputs<?> out) {
-        RequestSender open = requests.get(node);
-        if (open != null) {
-            open.ask(node, request.apply(open.correlation()), now, out);
+        RequestSender sender = requests.get(node);
+        if (sender != null) {
+            sender.ask(node, request.apply(sender.correlation()), now, out);
         }
     }
 
     /// Returns whether `reply` belongs to the pending request to `from`.
     boolean isAnsweredBy(NodeId from, SyncReply reply) {
-        RequestSender open = requests.get(from);
-        return open != null && !silent.contains(from) && open.isAnsweredBy(from, reply);
+        RequestSender sender = requests.get(from);
+        return sender != null && !silent.contains(from) && sender.isAnsweredBy(from, reply);
     }
 
     /// Retries the requests that have timed out, and marks a node as silent once all attempts have failed.
     void tick(Now now, Outputs<?> out) {
-        requests.forEach((node, open) -> {
+        requests.forEach((node, sender) -> {
             if (!silent.contains(node)) {
-                open.tick(now, out);
+                sender.tick(now, out);
             }
-            if (open.failure(now) != null) {
+            if (sender.failure(now) != null) {
                 silent.add(node);
             }
         });

@@ -4,7 +4,7 @@ package io.murmur.leaderless.audit;
 ///
 /// @param askAgainMillis the timeout after which a request is retried
 /// @param asksMax the number of attempts after which a node counts as silent
-/// @param patienceMillis how long to wait for equal clocks after all nodes have replied. Writes may still be in
+/// @param clockTimeoutMillis how long to wait for equal clocks after all nodes have replied. Writes may still be in
 ///     flight
 /// @param pauseMillis the time between two requests for clocks
 /// @param settleMillis how long a difference must last before it is reported
@@ -14,7 +14,7 @@ package io.murmur.leaderless.audit;
 public record AuditSettings(
         long askAgainMillis,
         int asksMax,
-        long patienceMillis,
+        long clockTimeoutMillis,
         long pauseMillis,
         long settleMillis,
         int pageBytes,

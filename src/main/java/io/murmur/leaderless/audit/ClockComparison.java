@@ -23,18 +23,18 @@ import java.util.TreeSet;
 /// silent. After a pause the next round starts, unless no partition is left or the timeout has expired.
 final class ClockComparison implements AuditPhase {
 
-    private final Kit kit;
-    private final SortedSet<Integer> left = new TreeSet<>();
+    private final Context context;
+    private final SortedSet<Integer> remaining = new TreeSet<>();
     private final SortedSet<NodeId> waitingFor = new TreeSet<>();
     private final SortedMap<Integer, SortedMap<NodeId, Statement>> round = new TreeMap<>();
     private long untilNanos;
-    private long againNanos;
+    private long nextRoundNanos;
     private boolean hasLooked;
     private boolean isDone;
 
-    ClockComparison(Kit kit) {
-        this.kit = kit;
-        kit.findings().cases().forEach(each -> left.add(each.partition()));
+    ClockComparison(Context context) {
+        this.context = context;
+        context.findings().cases().forEach(each -> remaining.add(each.partition()));
     }
 
     @Override
@@ -45,9 +45,9 @@ final class ClockComparison implements AuditPhase {
     private void askAll(Now now, Outputs<?> out) {
         round.clear();
         SortedMap<NodeId, SortedSet<Integer>> owned = new TreeMap<>();
-        for (Integer partition : left) {
-            for (NodeId replica : kit.findings().replicasOf(partition)) {
-                if (kit.speaks(replica)) {
+        for (Integer partition : remaining) {
+            for (NodeId replica : context.findings().replicasOf(partition)) {
+                if (context.isResponsive(replica)) {
                     owned.computeIfAbsent(replica, _ -> new TreeSet<>()).add(partition);
                 }
             }
@@ -55,7 +55,7 @@ final class ClockComparison implements AuditPhase {
         waitingFor.addAll(owned.keySet());
         for (Map.Entry<NodeId, SortedSet<Integer>> entry : owned.entrySet()) {
             List<Integer> partitions = List.copyOf(entry.getValue());
-            kit.requests()
+            context.requests()
                     .ask(entry.getKey(), correlation -> new SyncRequest.ShowClocks(correlation, partitions), now, out);
         }
         judgeWhenComplete(now);
@@ -67,17 +67,17 @@ final class ClockComparison implements AuditPhase {
         if (reply instanceof SyncReply.ClocksShown(_, var clocks)) {
             clocks.forEach(clock -> note(from, clock));
         } else if (reply instanceof SyncReply.Declined(_, var reason)) {
-            kit.findings().decline(from, reason);
+            context.findings().decline(from, reason);
         }
         judgeWhenComplete(now);
     }
 
     private void note(NodeId from, ReplicaClock clock) {
-        if (left.contains(clock.partition())) {
+        if (remaining.contains(clock.partition())) {
             PartitionClock applied = clock.clock();
-            var said = new Statement(from, clock.epoch(), applied.digest(), applied.size(), clock.root());
-            round.computeIfAbsent(clock.partition(), _ -> new TreeMap<>()).put(from, said);
-            kit.findings().of(clock.partition()).state(said);
+            var statement = new Statement(from, clock.epoch(), applied.digest(), applied.size(), clock.root());
+            round.computeIfAbsent(clock.partition(), _ -> new TreeMap<>()).put(from, statement);
+            context.findings().of(clock.partition()).state(statement);
         }
     }
 
@@ -87,35 +87,35 @@ final class ClockComparison implements AuditPhase {
         }
         if (!hasLooked) {
             hasLooked = true;
-            untilNanos = now.nanosAfterMillis(kit.settings().patienceMillis());
+            untilNanos = now.nanosAfterMillis(context.settings().clockTimeoutMillis());
         }
-        left.removeIf(this::isJudged);
-        isDone = left.isEmpty() || now.hasReached(untilNanos);
-        againNanos = now.nanosAfterMillis(kit.settings().pauseMillis());
+        remaining.removeIf(this::isJudged);
+        isDone = remaining.isEmpty() || now.hasReached(untilNanos);
+        nextRoundNanos = now.nanosAfterMillis(context.settings().pauseMillis());
     }
 
     private boolean isJudged(Integer partition) {
-        var said = round.getOrDefault(partition, new TreeMap<>()).values();
+        var statement = round.getOrDefault(partition, new TreeMap<>()).values();
         long states =
-                said.stream().map(ClockComparison::withoutReplica).distinct().count();
-        boolean all = said.size() == kit.findings().replicasOf(partition).size();
+                statement.stream().map(ClockComparison::withoutReplica).distinct().count();
+        boolean all = statement.size() == context.findings().replicasOf(partition).size();
         if (states <= 1) {
-            kit.findings().of(partition).judge(all ? Verdict.AGREED : Verdict.INCOMPLETE);
+            context.findings().of(partition).setVerdict(all ? Verdict.AGREED : Verdict.INCOMPLETE);
         }
         return states <= 1;
     }
 
-    private static List<Long> withoutReplica(Statement said) {
-        return List.of(said.epoch(), said.clock(), said.root());
+    private static List<Long> withoutReplica(Statement statement) {
+        return List.of(statement.epoch(), statement.clock(), statement.root());
     }
 
     @Override
     public void tick(Now now, Outputs<?> out) {
         if (waitingFor.isEmpty()) {
-            if (!isDone && now.hasReached(againNanos)) {
+            if (!isDone && now.hasReached(nextRoundNanos)) {
                 askAll(now, out);
             }
-        } else if (waitingFor.removeIf(node -> !kit.speaks(node))) {
+        } else if (waitingFor.removeIf(node -> !context.isResponsive(node))) {
             judgeWhenComplete(now);
         }
     }

@@ -43,9 +43,9 @@ final class DifferingKeySearch implements AuditPhase {
         DONE
     }
 
-    private final Kit kit;
-    private final ArrayDeque<AuditFindings.Case> left = new ArrayDeque<>();
-    private final SortedMap<Integer, AuditFindings.Case> batch = new TreeMap<>();
+    private final Context context;
+    private final ArrayDeque<AuditFindings.PartitionFindings> remaining = new ArrayDeque<>();
+    private final SortedMap<Integer, AuditFindings.PartitionFindings> batch = new TreeMap<>();
     private final SortedSet<NodeId> waitingFor = new TreeSet<>();
     private AnswersByNode<Place<Integer>> segments = new AnswersByNode<>();
     private AnswersByNode<Place<Integer>> segmentsBefore = new AnswersByNode<>();
@@ -57,19 +57,19 @@ final class DifferingKeySearch implements AuditPhase {
     private long settledNanos;
 
     /// A segment or a key of a partition.
-    private record Place<T extends Comparable<T>>(int partition, T what) implements Comparable<Place<T>> {
+    private record Place<T extends Comparable<T>>(int partition, T item) implements Comparable<Place<T>> {
         @Override
         public int compareTo(Place<T> other) {
             int byPartition = Integer.compare(partition, other.partition);
-            return byPartition != 0 ? byPartition : what.compareTo(other.what);
+            return byPartition != 0 ? byPartition : item.compareTo(other.item);
         }
     }
 
-    DifferingKeySearch(Kit kit) {
-        this.kit = kit;
-        for (AuditFindings.Case each : kit.findings().cases()) {
+    DifferingKeySearch(Context context) {
+        this.context = context;
+        for (AuditFindings.PartitionFindings each : context.findings().cases()) {
             if (each.verdict() == Verdict.DIFFERENT || !each.flawedSegments().isEmpty()) {
-                left.add(each);
+                remaining.add(each);
             }
         }
     }
@@ -81,8 +81,8 @@ final class DifferingKeySearch implements AuditPhase {
 
     private void nextBatch(Now now, Outputs<?> out) {
         batch.clear();
-        while (batch.size() < PARTITIONS_AT_ONCE && !left.isEmpty()) {
-            AuditFindings.Case next = left.remove();
+        while (batch.size() < PARTITIONS_AT_ONCE && !remaining.isEmpty()) {
+            AuditFindings.PartitionFindings next = remaining.remove();
             batch.put(next.partition(), next);
         }
         if (batch.isEmpty()) {
@@ -98,10 +98,10 @@ final class DifferingKeySearch implements AuditPhase {
         for (NodeId replica : waitForReplicasOf(batch.keySet())) {
             Scope scope = new Scope.Segments(
                     batch.keySet().stream().filter(isOwnedBy(replica)).toList());
-            kit.requests()
+            context.requests()
                     .ask(replica, correlation -> new SyncRequest.DescribeHoldings(correlation, scope, 0), now, out);
         }
-        goOnWhenComplete(now, out);
+        advanceWhenComplete(now, out);
     }
 
     private void listKeys(Phase as, Now now, Outputs<?> out) {
@@ -112,22 +112,22 @@ final class DifferingKeySearch implements AuditPhase {
         for (NodeId replica : waitForReplicasOf(partitions)) {
             List<Scope.Segment> owned = wanted.stream()
                     .filter(place -> isOwnedBy(replica).test(place.partition()))
-                    .map(place -> new Scope.Segment(place.partition(), place.what()))
+                    .map(place -> new Scope.Segment(place.partition(), place.item()))
                     .toList();
-            kit.requests().ask(replica, correlation -> new SyncRequest.ListKeys(correlation, owned), now, out);
+            context.requests().ask(replica, correlation -> new SyncRequest.ListKeys(correlation, owned), now, out);
         }
-        goOnWhenComplete(now, out);
+        advanceWhenComplete(now, out);
     }
 
     private Predicate<Integer> isOwnedBy(NodeId node) {
-        return partition -> kit.findings().replicasOf(partition).contains(node);
+        return partition -> context.findings().replicasOf(partition).contains(node);
     }
 
     /// Returns the replicas of `partitions` that are still responsive, and starts waiting for their replies.
     private List<NodeId> waitForReplicasOf(Iterable<Integer> partitions) {
         for (Integer partition : partitions) {
-            for (NodeId replica : kit.findings().replicasOf(partition)) {
-                if (kit.speaks(replica)) {
+            for (NodeId replica : context.findings().replicasOf(partition)) {
+                if (context.isResponsive(replica)) {
                     waitingFor.add(replica);
                 }
             }
@@ -140,21 +140,21 @@ final class DifferingKeySearch implements AuditPhase {
     public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
         waitingFor.remove(from);
         if (reply instanceof SyncReply.HoldingsListed(_, var items, _)) {
-            segments.speaks(from);
+            segments.replied(from);
             for (int i = 0; i < items.size(); i++) {
                 long item = items.get(i);
                 segments.add(from, new Place<>(Items.partitionOf(item), Items.segmentOf(item)), item);
             }
         } else if (reply instanceof SyncReply.KeysListed(_, var listed)) {
-            keys.speaks(from);
+            keys.replied(from);
             for (ListedKey key : listed) {
                 keys.add(from, new Place<>(key.partition(), key.key()), key.digest());
             }
         }
-        goOnWhenComplete(now, out);
+        advanceWhenComplete(now, out);
     }
 
-    private void goOnWhenComplete(Now now, Outputs<?> out) {
+    private void advanceWhenComplete(Now now, Outputs<?> out) {
         if (!waitingFor.isEmpty()) {
             return;
         }
@@ -183,38 +183,38 @@ final class DifferingKeySearch implements AuditPhase {
     }
 
     private Predicate<NodeId> isOwnedBy(int partition) {
-        return kit.findings().replicasOf(partition)::contains;
+        return context.findings().replicasOf(partition)::contains;
     }
 
     private void settle(Phase as, Now now) {
         phase = as;
-        settledNanos = now.nanosAfterMillis(kit.settings().settleMillis());
+        settledNanos = now.nanosAfterMillis(context.settings().settleMillis());
     }
 
     private void finish(List<Place<Key>> named, Now now, Outputs<?> out) {
-        for (AuditFindings.Case each : batch.values()) {
+        for (AuditFindings.PartitionFindings each : batch.values()) {
             List<DifferingKey> differing = new ArrayList<>();
             for (Place<Key> key : named) {
                 if (key.partition() == each.partition()
-                        && differing.size() < kit.settings().keysMax()) {
-                    differing.add(new DifferingKey(key.what(), keys.of(key, isOwnedBy(key.partition()))));
+                        && differing.size() < context.settings().keysMax()) {
+                    differing.add(new DifferingKey(key.item(), keys.of(key, isOwnedBy(key.partition()))));
                 }
             }
             boolean isLasting = lasting.stream().anyMatch(place -> place.partition() == each.partition());
-            each.name(differing, isLasting);
+            each.recordDifferingKeys(differing, isLasting);
         }
         nextBatch(now, out);
     }
 
     private SortedSet<Place<Integer>> segmentsToList() {
         SortedSet<Place<Integer>> found = new TreeSet<>();
-        for (AuditFindings.Case each : batch.values()) {
+        for (AuditFindings.PartitionFindings each : batch.values()) {
             SortedSet<Integer> inside = new TreeSet<>(each.flawedSegments());
             lasting.stream()
                     .filter(place -> place.partition() == each.partition())
-                    .forEach(place -> inside.add(place.what()));
+                    .forEach(place -> inside.add(place.item()));
             inside.stream()
-                    .limit(kit.settings().segmentsMax())
+                    .limit(context.settings().segmentsMax())
                     .forEach(segment -> found.add(new Place<>(each.partition(), segment)));
         }
         return found;
@@ -227,8 +227,8 @@ final class DifferingKeySearch implements AuditPhase {
             listSegments(Phase.SEGMENTS_AGAIN, now, out);
         } else if (phase == Phase.KEYS_SETTLING && isSettled) {
             listKeys(Phase.KEYS_AGAIN, now, out);
-        } else if (waitingFor.removeIf(node -> !kit.speaks(node))) {
-            goOnWhenComplete(now, out);
+        } else if (waitingFor.removeIf(node -> !context.isResponsive(node))) {
+            advanceWhenComplete(now, out);
         }
     }
 

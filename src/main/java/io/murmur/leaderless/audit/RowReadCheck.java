@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// one page at a time. If a replica does not finish a partition, that partition counts as not fully read.
 final class RowReadCheck implements AuditPhase {
 
-    private final Kit kit;
+    private final Context context;
     private final TreeMap<NodeId, Reader> readers = new TreeMap<>();
 
     /// The progress of one replica.
@@ -23,10 +23,10 @@ final class RowReadCheck implements AuditPhase {
         private boolean isAsked;
     }
 
-    RowReadCheck(Kit kit) {
-        this.kit = kit;
-        for (AuditFindings.Case each : kit.findings().cases()) {
-            for (NodeId replica : kit.findings().replicasOf(each.partition())) {
+    RowReadCheck(Context context) {
+        this.context = context;
+        for (AuditFindings.PartitionFindings each : context.findings().cases()) {
+            for (NodeId replica : context.findings().replicasOf(each.partition())) {
                 readers.computeIfAbsent(replica, _ -> new Reader()).partitions.add(each.partition());
             }
         }
@@ -48,14 +48,14 @@ final class RowReadCheck implements AuditPhase {
     }
 
     private boolean isOver(NodeId node, Reader reader) {
-        if (!kit.speaks(node)) {
+        if (!context.isResponsive(node)) {
             leaveUnread(reader);
         }
         return reader.partitions.isEmpty();
     }
 
     private void leaveUnread(Reader reader) {
-        reader.partitions.forEach(partition -> kit.findings().of(partition).leaveUnread());
+        reader.partitions.forEach(partition -> context.findings().of(partition).leaveUnread());
         reader.partitions.clear();
     }
 
@@ -67,8 +67,8 @@ final class RowReadCheck implements AuditPhase {
     private void ask(NodeId node, Reader reader, Now now, Outputs<?> out) {
         reader.isAsked = true;
         int partition = reader.partitions.getFirst();
-        int bytes = kit.settings().pageBytes();
-        kit.requests()
+        int bytes = context.settings().pageBytes();
+        context.requests()
                 .ask(
                         node,
                         correlation -> new SyncRequest.Inspect(correlation, partition, reader.segment, bytes),
@@ -100,7 +100,7 @@ final class RowReadCheck implements AuditPhase {
     }
 
     private void take(NodeId from, Reader reader, SyncReply.Inspected page) {
-        AuditFindings.Case found = kit.findings().of(page.partition());
+        AuditFindings.PartitionFindings found = context.findings().of(page.partition());
         found.read(page.rows(), page.bytes());
         page.flaws().forEach(flaw -> found.add(from, flaw));
         reader.segment = page.nextSegment();

@@ -13,7 +13,7 @@ public sealed interface HandoffInput extends Message {
 
     /// A node, which may be this node, has replied to a request about its data. Replies to the requests of other
     /// machines are ignored.
-    record Told(NodeId from, SyncReply reply) implements HandoffInput {}
+    record Answered(NodeId from, SyncReply reply) implements HandoffInput {}
 
     /// Time has passed.
     ///

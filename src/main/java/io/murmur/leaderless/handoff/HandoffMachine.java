@@ -47,11 +47,11 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     /// events.
     private final TreeMap<Integer, Integer> waits = new TreeMap<>();
 
-    private long lookedEpoch;
+    private long checkedEpoch;
     private long emptyEpoch;
     private @Nullable HandoffRound round;
-    private long lookCorrelation;
-    private long lookNanos;
+    private long checkCorrelation;
+    private long nextCheckNanos;
     private boolean isStarted;
 
     /// Creates the machine when the process starts.
@@ -83,52 +83,52 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
                     round.on(from, reply, now, out);
                 }
             }
-            case HandoffInput.Told(var from, SyncReply.ClocksShown(var correlation, var clocks))
-            when correlation == lookCorrelation && from.equals(self.node()) -> found(clocks, cluster);
-            case HandoffInput.Told(var from, var reply) -> {
+            case HandoffInput.Answered(var from, SyncReply.ClocksShown(var correlation, var clocks))
+            when correlation == checkCorrelation && from.equals(self.node()) -> found(clocks, cluster);
+            case HandoffInput.Answered(var from, var reply) -> {
                 if (round != null) {
                     round.on(from, reply, now, out);
                 }
             }
             case HandoffInput.Ticked(var mayAct) -> tick(mayAct, cluster, now, out);
         }
-        goOn(cluster, now, out);
+        advance(cluster, now, out);
     }
 
     private void tick(boolean mayAct, ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
         if (!isStarted) {
             isStarted = true;
-            lookNanos = now.nanos();
+            nextCheckNanos = now.nanos();
         }
         if (round != null) {
             round.tick(now, out);
-        } else if (mayAct && due.isEmpty() && isLookDue(cluster.partitionMap().epoch(), now)) {
-            lookNanos = now.nanosAfterMillis(settings.lookMillis());
-            lookedEpoch = cluster.partitionMap().epoch();
+        } else if (mayAct && due.isEmpty() && isCheckDue(cluster.partitionMap().epoch(), now)) {
+            nextCheckNanos = now.nanosAfterMillis(settings.checkIntervalMillis());
+            checkedEpoch = cluster.partitionMap().epoch();
             List<Integer> foreign = cluster.partitionMap().foreignTo(self.node());
             foreign.removeIf(cluster::isJoining);
-            look(foreign, out);
+            requestClocks(foreign, out);
         }
     }
 
-    private boolean isLookDue(long epoch, Now now) {
+    private boolean isCheckDue(long epoch, Now now) {
         boolean mayKeepSome = epoch > 1 || settings.namespaces().current().anySloppy();
-        return mayKeepSome && (epoch != lookedEpoch || now.hasReached(lookNanos));
+        return mayKeepSome && (epoch != checkedEpoch || now.hasReached(nextCheckNanos));
     }
 
-    private void look(List<Integer> partitions, Outputs<HandoffNotice> out) {
+    private void requestClocks(List<Integer> partitions, Outputs<HandoffNotice> out) {
         if (partitions.isEmpty()) {
-            emptyEpoch = lookedEpoch;
+            emptyEpoch = checkedEpoch;
         } else {
-            lookCorrelation = correlations.next();
-            out.send(self.node(), new SyncRequest.ShowClocks(lookCorrelation, partitions));
+            checkCorrelation = correlations.next();
+            out.send(self.node(), new SyncRequest.ShowClocks(checkCorrelation, partitions));
         }
     }
 
     /// Selects the partitions that need a round. A partition without rows may still need one, because the replicas
     /// may not have been told about events that the released rows had superseded.
     private void found(List<ReplicaClock> clocks, ClusterState cluster) {
-        lookCorrelation = 0;
+        checkCorrelation = 0;
         due.clear();
         emptied.clear();
         for (ReplicaClock clock : clocks) {
@@ -140,7 +140,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
                 waits.remove(clock.partition());
             }
         }
-        emptyEpoch = due.isEmpty() ? lookedEpoch : emptyEpoch;
+        emptyEpoch = due.isEmpty() ? checkedEpoch : emptyEpoch;
     }
 
     private boolean isLeaving(int partition, ClusterState cluster) {
@@ -148,7 +148,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         return replicas.isIn(Move.Stage.LEAVING) && self.node().equals(replicas.leaving());
     }
 
-    private void goOn(ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
+    private void advance(ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
         if (round != null && round.isDone()) {
             HandoffRound ended = round;
             round = null;
@@ -156,7 +156,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
                 accountedFor.put(ended.partition(), ended.ceiling());
             }
             if (ended.hasDroppedAll()) {
-                lookNanos = now.nanos();
+                nextCheckNanos = now.nanos();
             }
         }
         while (round == null && !due.isEmpty()) {
@@ -166,7 +166,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
             if (owners.size() >= settings.quorumOf(replicas) && clock.epoch() == cluster.epochOf(clock.partition())) {
                 round = new HandoffRound(self, replicas, settings, clock, correlations);
                 round.begin(
-                        owners, mannerOf(clock.partition(), cluster), accountedFor.get(clock.partition()), now, out);
+                        owners, modeOf(clock.partition(), cluster), accountedFor.get(clock.partition()), now, out);
             }
         }
     }
@@ -181,11 +181,11 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         return owners;
     }
 
-    private HandoffRound.Manner mannerOf(int partition, ClusterState cluster) {
+    private HandoffRound.Mode modeOf(int partition, ClusterState cluster) {
         if (!isLeaving(partition, cluster)) {
-            return HandoffRound.Manner.PUSH;
+            return HandoffRound.Mode.PUSH;
         }
         boolean mayWait = waits.merge(partition, 1, Integer::sum) <= WAITS_MAX;
-        return mayWait ? HandoffRound.Manner.DROP_OR_WAIT : HandoffRound.Manner.DROP_OR_PUSH;
+        return mayWait ? HandoffRound.Mode.DROP_OR_WAIT : HandoffRound.Mode.DROP_OR_PUSH;
     }
 }

@@ -17,7 +17,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Correlations;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class HandoffRound {
 
     /// How the keys leave this node. `PUSH` always sends them. The other two modes drop the keys if enough replicas
     /// have all events, and otherwise wait for a later round or push.
-    enum Manner {
+    enum Mode {
         PUSH,
         DROP_OR_WAIT,
         DROP_OR_PUSH
@@ -72,10 +72,10 @@ final class HandoffRound {
     private final ReplicaClock own;
     private final int quorum;
     private final long ceiling;
-    private final TreeSet<NodeId> taking = new TreeSet<>();
-    private Poll poll = new Poll(List.of(), 0, Patience.steady(0, 0));
+    private final TreeSet<NodeId> participants = new TreeSet<>();
+    private Poll poll = new Poll(List.of(), 0, RetryPolicy.fixedInterval(0, 0));
     private final ArrayDeque<ListedKey> page = new ArrayDeque<>();
-    private final List<KeyHandoff> underWay = new ArrayList<>();
+    private final List<KeyHandoff> inFlight = new ArrayList<>();
     private final Correlations correlations;
     /// Requests the pages of keys from this node.
     private final RequestSender listing;
@@ -90,7 +90,7 @@ final class HandoffRound {
     private final TreeMap<NodeId, Long> gapless = new TreeMap<>();
 
     private int nextSegment;
-    private Manner manner = Manner.PUSH;
+    private Mode mode = Mode.PUSH;
 
     /// The replicas that have applied all events that this node has.
     private final TreeSet<NodeId> covering = new TreeSet<>();
@@ -117,25 +117,25 @@ final class HandoffRound {
     ///
     /// @param earlierCeiling the ceiling of this process's last round that accounted for all events, or null if
     ///     there was none
-    void begin(List<NodeId> replicas, Manner how, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
+    void begin(List<NodeId> replicas, Mode how, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
         boolean hasReleasedNothing = own.purgeEpoch() == 0;
         accountedFor = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
-        manner = how;
-        taking.addAll(replicas);
+        mode = how;
+        participants.addAll(replicas);
         correlation = correlations.next();
         ask(new SyncRequest.ShowClocks(correlation, List.of(partition())), replicas, now, out);
     }
 
-    private void ask(Message question, Collection<NodeId> nodes, Now now, Outputs<?> out) {
-        poll = new Poll(List.copyOf(nodes), quorum, Patience.steady(settings.answerMillis(), 1));
-        poll.ask(question, now, out);
+    private void ask(Message request, Collection<NodeId> nodes, Now now, Outputs<?> out) {
+        poll = new Poll(List.copyOf(nodes), quorum, RetryPolicy.fixedInterval(settings.answerMillis(), 1));
+        poll.ask(request, now, out);
     }
 
     /// Returns whether all replicas have replied or timed out. If so, the replicas that did not confirm take no
     /// further part.
     private boolean isAnswered() {
         if (poll.isOver()) {
-            taking.removeIf(replica -> !poll.hasAgreed(replica));
+            participants.removeIf(replica -> !poll.hasAgreed(replica));
         }
         return poll.isOver();
     }
@@ -148,12 +148,12 @@ final class HandoffRound {
         KeyHandoff key = keyOf(reply.correlation());
         if (key != null) {
             key.on(from, reply, now, out);
-            goOn(now, out);
+            advance(now, out);
         } else if (listing.isAnsweredBy(from, reply)) {
             listed(reply, now, out);
         } else if (phase == Phase.ASKING && reply.correlation() == correlation) {
-            heard(from, reply instanceof SyncReply.ClocksShown(_, var clocks) ? clocks : List.of());
-            goOnIfAsked(now, out);
+            onClocks(from, reply instanceof SyncReply.ClocksShown(_, var clocks) ? clocks : List.of());
+            advanceIfAnswered(now, out);
         }
     }
 
@@ -161,22 +161,22 @@ final class HandoffRound {
         if (reply instanceof SyncReply.DeadListed listed) {
             page.addAll(listed.keys());
             nextSegment = listed.nextSegment();
-            goOn(now, out);
+            advance(now, out);
         } else {
             end("a local row cannot be read", out);
         }
     }
 
-    private @Nullable KeyHandoff keyOf(long about) {
-        for (KeyHandoff key : underWay) {
-            if (key.isAsked(about)) {
+    private @Nullable KeyHandoff keyOf(long replyCorrelation) {
+        for (KeyHandoff key : inFlight) {
+            if (key.isAsked(replyCorrelation)) {
                 return key;
             }
         }
         return null;
     }
 
-    private void heard(NodeId from, List<ReplicaClock> clocks) {
+    private void onClocks(NodeId from, List<ReplicaClock> clocks) {
         for (ReplicaClock clock : clocks) {
             if (clock.partition() == partition() && clock.epoch() == own.epoch()) {
                 gapless.put(
@@ -191,36 +191,36 @@ final class HandoffRound {
         poll.decline(from);
     }
 
-    private void goOnIfAsked(Now now, Outputs<HandoffNotice> out) {
-        if (!isAnswered() || endsForWantOfReplicas(out)) {
+    private void advanceIfAnswered(Now now, Outputs<HandoffNotice> out) {
+        if (!isAnswered() || endIfTooFewReplicas(out)) {
             return;
         }
         List<Long> ascending = gapless.values().stream().sorted().toList();
         long ofQuorum = ascending.get(ascending.size() - quorum);
         // Knowledge that fewer than a quorum of replicas have is not safe, because they may leave or lose a disk. But
         // those replicas may be the only ones that know which events were already released.
-        boolean waitsForQuorum = accountedFor == null && manner != Manner.PUSH && ofQuorum < ascending.getLast();
+        boolean waitsForQuorum = accountedFor == null && mode != Mode.PUSH && ofQuorum < ascending.getLast();
         if (ofQuorum == ceiling || waitsForQuorum) {
             known = ofQuorum;
         } else {
             known = Objects.requireNonNullElse(accountedFor, ascending.getLast());
         }
-        boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_WHAT_IS_HOME);
-        if (manner != Manner.PUSH && (covering.size() >= quorum || releasesAtOnce)) {
-            walk(Phase.DROPPING, now, out);
-        } else if (manner == Manner.DROP_OR_WAIT || waitsForQuorum) {
+        boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_AFTER_HANDOFF);
+        if (mode != Mode.PUSH && (covering.size() >= quorum || releasesAtOnce)) {
+            startPass(Phase.DROPPING, now, out);
+        } else if (mode == Mode.DROP_OR_WAIT || waitsForQuorum) {
             end(out);
         } else if (known >= ceiling || releasesAtOnce) {
-            walk(Phase.RELEASING, now, out);
-        } else if (settings.safeguards().has(Safeguard.FILL_WHAT_IS_HOME)) {
-            walk(Phase.PUSHING, now, out);
+            startPass(Phase.RELEASING, now, out);
+        } else if (settings.safeguards().has(Safeguard.PUSH_BEFORE_CLOSING_GAPS)) {
+            startPass(Phase.PUSHING, now, out);
         } else {
             fill(now, out);
         }
     }
 
-    private boolean endsForWantOfReplicas(Outputs<HandoffNotice> out) {
-        if (taking.size() < quorum) {
+    private boolean endIfTooFewReplicas(Outputs<HandoffNotice> out) {
+        if (participants.size() < quorum) {
             end("too few replicas accept the data", out);
         }
         return isDone();
@@ -238,40 +238,40 @@ final class HandoffRound {
         }
     }
 
-    private void walk(Phase next, Now now, Outputs<HandoffNotice> out) {
+    private void startPass(Phase next, Now now, Outputs<HandoffNotice> out) {
         phase = next;
         nextSegment = 0;
-        goOn(now, out);
+        advance(now, out);
     }
 
     /// Starts the handoff of further keys. To list all keys, it requests the keys that are expired at the latest
     /// possible time.
-    private void goOn(Now now, Outputs<HandoffNotice> out) {
+    private void advance(Now now, Outputs<HandoffNotice> out) {
         if (phase != Phase.PUSHING && phase != Phase.RELEASING && phase != Phase.DROPPING) {
             return;
         }
-        underWay.removeIf(this::isOver);
-        if (endsForWantOfReplicas(out)) {
+        inFlight.removeIf(this::isOver);
+        if (endIfTooFewReplicas(out)) {
             return;
         }
-        while (underWay.size() < settings.atOnce() && !page.isEmpty()) {
+        while (inFlight.size() < settings.keysInFlightMax() && !page.isEmpty()) {
             ListedKey listed = page.remove();
-            KeyHandoff key = new KeyHandoff(plan(), listed.key(), taking, correlations);
-            underWay.add(key);
+            KeyHandoff key = new KeyHandoff(plan(), listed.key(), participants, correlations);
+            inFlight.add(key);
             if (phase == Phase.DROPPING) {
                 key.release(listed.digest(), now, out);
             } else {
                 key.begin(now, out);
             }
         }
-        if (!underWay.isEmpty() || listing.isWaiting(now)) {
+        if (!inFlight.isEmpty() || listing.isWaiting(now)) {
             return;
         }
         if (nextSegment < MerkleTree.SEGMENTS) {
             var list = new SyncRequest.ListDead(listing.correlation(), partition(), nextSegment, Expiry.NEVER);
             listing.ask(self.node(), list, now, out);
         } else {
-            walked(now, out);
+            endPass(now, out);
         }
     }
 
@@ -282,21 +282,21 @@ final class HandoffRound {
 
     private boolean isOver(KeyHandoff key) {
         if (key.isDone()) {
-            taking.removeAll(key.missing());
+            participants.removeAll(key.missing());
             unread |= key.isUnread();
             released += key.isReleased() ? 1 : 0;
         }
         return key.isDone();
     }
 
-    private void walked(Now now, Outputs<HandoffNotice> out) {
+    private void endPass(Now now, Outputs<HandoffNotice> out) {
         if (phase == Phase.DROPPING) {
             hasDroppedAll = released > 0 || own.root() == 0;
             phase = Phase.DONE;
         } else if (phase == Phase.RELEASING) {
             end(out);
         } else if (unread) {
-            walk(Phase.RELEASING, now, out);
+            startPass(Phase.RELEASING, now, out);
         } else {
             fill(now, out);
         }
@@ -306,7 +306,7 @@ final class HandoffRound {
         phase = Phase.FILLING;
         correlation = correlations.next();
         var routing = new Routing(correlation, partition(), own.epoch());
-        ask(new ReplicaRequest.FillVoid(routing, self, known + 1, ceiling), taking, now, out);
+        ask(new ReplicaRequest.FillVoid(routing, self, known + 1, ceiling), participants, now, out);
     }
 
     void on(NodeId from, ReplicaReply reply, Now now, Outputs<HandoffNotice> out) {
@@ -322,28 +322,28 @@ final class HandoffRound {
         KeyHandoff key = keyOf(reply.correlation());
         if (key != null) {
             key.on(from, reply, now, out);
-            goOn(now, out);
+            advance(now, out);
         }
     }
 
     private void releaseIfFilled(Now now, Outputs<HandoffNotice> out) {
-        if (isAnswered() && !endsForWantOfReplicas(out)) {
+        if (isAnswered() && !endIfTooFewReplicas(out)) {
             known = ceiling;
-            walk(Phase.RELEASING, now, out);
+            startPass(Phase.RELEASING, now, out);
         }
     }
 
     void tick(Now now, Outputs<HandoffNotice> out) {
-        underWay.forEach(key -> key.tick(now, out));
+        inFlight.forEach(key -> key.tick(now, out));
         poll.tick(now);
         if (phase == Phase.ASKING) {
-            goOnIfAsked(now, out);
+            advanceIfAnswered(now, out);
         } else if (phase == Phase.FILLING) {
             releaseIfFilled(now, out);
         } else if (listing.failure(now) != null) {
             end("listing the local keys has timed out", out);
         }
-        goOn(now, out);
+        advance(now, out);
     }
 
     boolean isDone() {

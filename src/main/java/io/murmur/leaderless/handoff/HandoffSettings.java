@@ -7,12 +7,12 @@ import io.murmur.machine.dialogue.Quorums;
 /// The settings of hinted handoff.
 ///
 /// @param namespaces the namespaces, which define how many replicas must hold a write
-/// @param lookMillis the interval between two checks for data to deliver
+/// @param checkIntervalMillis the interval between two checks for data to deliver
 /// @param answerMillis the timeout of a request to a replica or to a local lane
-/// @param atOnce the maximum number of keys in flight
+/// @param keysInFlightMax the maximum number of keys in flight
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record HandoffSettings(
-        NamespaceSource namespaces, long lookMillis, long answerMillis, int atOnce, Safeguards safeguards) {
+        NamespaceSource namespaces, long checkIntervalMillis, long answerMillis, int keysInFlightMax, Safeguards safeguards) {
 
     /// Returns the settings that a real node uses.
     ///

@@ -18,7 +18,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Correlations;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.Quorums;
 import java.util.ArrayList;
@@ -43,8 +43,8 @@ final class KeyHandoff {
     private enum Phase {
         LOADING,
         PUSHING,
-        DOUBTING,
-        WEEDING,
+        CHECKING_PURGE,
+        REMOVING_PURGED,
         RELEASING,
         DONE
     }
@@ -53,14 +53,14 @@ final class KeyHandoff {
     private final Key key;
     private final List<NodeId> replicas;
     private final Correlations correlations;
-    private final TreeMap<Dot, Integer> denials = new TreeMap<>();
+    private final TreeMap<Dot, Integer> purgeReports = new TreeMap<>();
     private StoredObject object = StoredObject.ABSENT;
     private Phase phase = Phase.LOADING;
     /// The replies to the request of the current phase.
     private Poll poll;
     /// The replies to the most recent push.
     private Poll pushed;
-    private boolean doubted;
+    private boolean wasSeenBefore;
     private long correlation;
     private int attempts;
     private boolean unread;
@@ -102,7 +102,7 @@ final class KeyHandoff {
         return new Poll(
                 List.copyOf(nodes),
                 plan.quorum(),
-                Patience.steady(plan.settings().answerMillis(), 1));
+                RetryPolicy.fixedInterval(plan.settings().answerMillis(), 1));
     }
 
     void begin(Now now, Outputs<?> out) {
@@ -110,10 +110,10 @@ final class KeyHandoff {
         ask(Phase.LOADING, showKey(), List.of(plan.self()), now, out);
     }
 
-    private void ask(Phase next, Message question, List<NodeId> nodes, Now now, Outputs<?> out) {
+    private void ask(Phase next, Message request, List<NodeId> nodes, Now now, Outputs<?> out) {
         phase = next;
         poll = pollOf(nodes);
-        poll.ask(question, now, out);
+        poll.ask(request, now, out);
     }
 
     private SyncRequest showKey() {
@@ -127,8 +127,8 @@ final class KeyHandoff {
     }
 
     /// Returns whether a reply with this correlation id belongs to the pending request.
-    boolean isAsked(long about) {
-        return phase != Phase.DONE && about == correlation;
+    boolean isAsked(long replyCorrelation) {
+        return phase != Phase.DONE && replyCorrelation == correlation;
     }
 
     void on(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
@@ -136,12 +136,12 @@ final class KeyHandoff {
         SyncReply.KeyShown shown = reply instanceof SyncReply.KeyShown held ? held : null;
         if (phase == Phase.LOADING && isHere) {
             loaded(shown == null ? null : shown.object(), now, out);
-        } else if (phase == Phase.DOUBTING && poll.agree(from)) {
+        } else if (phase == Phase.CHECKING_PURGE && poll.agree(from)) {
             if (shown != null && shown.object() != null) {
                 PurgeRule.seenBefore(shown.object(), object, shown.clock().clock())
-                        .forEach(sibling -> denials.merge(sibling.dot(), 1, Integer::sum));
+                        .forEach(sibling -> purgeReports.merge(sibling.dot(), 1, Integer::sum));
             }
-            weedIfHeard(now, out);
+            removePurgedIfAnswered(now, out);
         }
     }
 
@@ -153,7 +153,7 @@ final class KeyHandoff {
         object = held;
         if (!object.isKnown()) {
             phase = Phase.DONE;
-        } else if (plan.releases() && !plan.settings().safeguards().has(Safeguard.RELEASE_WHAT_IS_HOME)) {
+        } else if (plan.releases() && !plan.settings().safeguards().has(Safeguard.RELEASE_AFTER_HANDOFF)) {
             release(ObjectDigest.contentOf(object), now, out);
         } else {
             push(now, out);
@@ -167,7 +167,7 @@ final class KeyHandoff {
     }
 
     private void push(Now now, Outputs<?> out) {
-        doubted = false;
+        wasSeenBefore = false;
         ask(Phase.PUSHING, new ReplicaRequest.Merge(routing(), key, object, List.of()), replicas, now, out);
         pushed = poll;
     }
@@ -178,10 +178,10 @@ final class KeyHandoff {
                 poll.agree(from);
             } else {
                 poll.decline(from);
-                doubted |= reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.SEEN_BEFORE;
+                wasSeenBefore |= reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.SEEN_BEFORE;
             }
-            goOnIfPushed(now, out);
-        } else if (phase == Phase.WEEDING && from.equals(plan.self())) {
+            advanceIfPushed(now, out);
+        } else if (phase == Phase.REMOVING_PURGED && from.equals(plan.self())) {
             begin(now, out);
         } else if (phase == Phase.RELEASING && from.equals(plan.self())) {
             released = reply instanceof ReplicaReply.Stored;
@@ -189,13 +189,13 @@ final class KeyHandoff {
         }
     }
 
-    private void goOnIfPushed(Now now, Outputs<?> out) {
+    private void advanceIfPushed(Now now, Outputs<?> out) {
         if (!poll.isOver()) {
             return;
         }
-        if (doubted && attempts < ATTEMPTS_MAX) {
-            denials.clear();
-            ask(Phase.DOUBTING, showKey(), replicas, now, out);
+        if (wasSeenBefore && attempts < ATTEMPTS_MAX) {
+            purgeReports.clear();
+            ask(Phase.CHECKING_PURGE, showKey(), replicas, now, out);
         } else if (plan.releases() && poll.isEnough() && isAccountedFor()) {
             release(ObjectDigest.contentOf(object), now, out);
         } else {
@@ -218,19 +218,19 @@ final class KeyHandoff {
     /// Once all replicas have replied, removes the siblings that N - W + 1 of them know to be purged. Every
     /// acknowledged write was on at least one of these replicas, so a lost row cannot explain why all of them lack
     /// the event.
-    private void weedIfHeard(Now now, Outputs<?> out) {
+    private void removePurgedIfAnswered(Now now, Outputs<?> out) {
         if (!poll.isOver()) {
             return;
         }
-        int needed = Quorums.meeting(
+        int needed = Quorums.intersecting(
                 plan.replicas(),
                 Math.min(plan.replicas(), plan.settings().namespaces().of(key).writeQuorum()));
-        List<Dot> gone = new ArrayList<>(denials.keySet());
-        gone.removeIf(dot -> denials.getOrDefault(dot, 0) < needed);
+        List<Dot> gone = new ArrayList<>(purgeReports.keySet());
+        gone.removeIf(dot -> purgeReports.getOrDefault(dot, 0) < needed);
         if (gone.isEmpty()) {
             phase = Phase.DONE;
         } else {
-            ask(Phase.WEEDING, new ReplicaRequest.RemovePurged(routing(), key, gone), List.of(plan.self()), now, out);
+            ask(Phase.REMOVING_PURGED, new ReplicaRequest.RemovePurged(routing(), key, gone), List.of(plan.self()), now, out);
         }
     }
 
@@ -240,9 +240,9 @@ final class KeyHandoff {
             return;
         }
         switch (phase) {
-            case PUSHING -> goOnIfPushed(now, out);
-            case DOUBTING -> weedIfHeard(now, out);
-            case LOADING, WEEDING, RELEASING -> giveUp();
+            case PUSHING -> advanceIfPushed(now, out);
+            case CHECKING_PURGE -> removePurgedIfAnswered(now, out);
+            case LOADING, REMOVING_PURGED, RELEASING -> giveUp();
             case DONE -> {}
         }
     }

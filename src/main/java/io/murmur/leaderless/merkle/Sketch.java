@@ -60,11 +60,11 @@ public final class Sketch {
     public void toggle(long item) {
         int check = checkOf(item);
         long state = item;
-        for (int place = 0; place < sums.length; ) {
-            sums[place] ^= item;
-            checks[place] ^= check;
+        for (int index = 0; index < sums.length; ) {
+            sums[index] ^= item;
+            checks[index] ^= check;
             state = Mix.mix(state);
-            place = nextPlace(place, state);
+            index = nextIndex(index, state);
         }
     }
 
@@ -75,10 +75,10 @@ public final class Sketch {
     /// Returns the index of the next symbol that contains the item. `random` is derived from the item. The distance
     /// grows with the index, so that symbol i contains an item with probability 1 / (1 + i/2) (section 4.2 of the
     /// paper).
-    private static int nextPlace(int place, long random) {
+    private static int nextIndex(int index, long random) {
         double uniform = ((random >>> 11) + 1) * 0x1p-53;
-        double step = Math.ceil((place + 1.5) * (1 / Math.sqrt(uniform) - 1));
-        return step < SYMBOLS_MAX ? place + Math.max(1, (int) step) : SYMBOLS_MAX;
+        double step = Math.ceil((index + 1.5) * (1 / Math.sqrt(uniform) - 1));
+        return step < SYMBOLS_MAX ? index + Math.max(1, (int) step) : SYMBOLS_MAX;
     }
 
     /// The difference of two sets.
@@ -93,9 +93,9 @@ public final class Sketch {
     public Difference minus(Sketch other) {
         Invariant.check(other.symbols() == symbols(), "sketches of different lengths cannot be compared");
         Sketch rest = new Sketch(sums.clone(), checks.clone());
-        for (int place = 0; place < sums.length; place++) {
-            rest.sums[place] ^= other.sums[place];
-            rest.checks[place] ^= other.checks[place];
+        for (int index = 0; index < sums.length; index++) {
+            rest.sums[index] ^= other.sums[index];
+            rest.checks[index] ^= other.checks[index];
         }
         int estimate = rest.estimate();
         ItemList items = rest.peel();
@@ -109,9 +109,9 @@ public final class Sketch {
         int from = sums.length / 2;
         int empty = 0;
         double logs = 0;
-        for (int place = from; place < sums.length; place++) {
-            empty += isEmpty(place) ? 1 : 0;
-            logs += Math.log1p(-1 / (1 + place / 2.0));
+        for (int index = from; index < sums.length; index++) {
+            empty += isEmpty(index) ? 1 : 0;
+            logs += Math.log1p(-1 / (1 + index / 2.0));
         }
         int counted = sums.length - from;
         return empty == 0 || from == 0 ? 0 : (int) Math.round(Math.log((double) empty / counted) / (logs / counted));
@@ -122,9 +122,9 @@ public final class Sketch {
         boolean more = true;
         while (more && found.size() <= sums.length) {
             more = false;
-            for (int place = 0; place < sums.length && found.size() <= sums.length; place++) {
-                if (isSingle(place)) {
-                    long item = sums[place];
+            for (int index = 0; index < sums.length && found.size() <= sums.length; index++) {
+                if (isSingle(index)) {
+                    long item = sums[index];
                     found.add(item);
                     toggle(item);
                     more = true;
@@ -134,17 +134,17 @@ public final class Sketch {
         return found;
     }
 
-    private boolean isSingle(int place) {
-        return !isEmpty(place) && checkOf(sums[place]) == checks[place];
+    private boolean isSingle(int index) {
+        return !isEmpty(index) && checkOf(sums[index]) == checks[index];
     }
 
-    private boolean isEmpty(int place) {
-        return sums[place] == 0 && checks[place] == 0;
+    private boolean isEmpty(int index) {
+        return sums[index] == 0 && checks[index] == 0;
     }
 
     private boolean isEmpty() {
-        for (int place = 0; place < sums.length; place++) {
-            if (!isEmpty(place)) {
+        for (int index = 0; index < sums.length; index++) {
+            if (!isEmpty(index)) {
                 return false;
             }
         }
@@ -153,8 +153,8 @@ public final class Sketch {
 
     public void writeTo(BytesWriter out) {
         out.varint(sums.length);
-        for (int place = 0; place < sums.length; place++) {
-            out.i64(sums[place]).i32(checks[place]);
+        for (int index = 0; index < sums.length; index++) {
+            out.i64(sums[index]).i32(checks[index]);
         }
     }
 
@@ -167,9 +167,9 @@ public final class Sketch {
             throw new MalformedBytes("a sketch has no symbols");
         }
         Sketch sketch = new Sketch(symbols);
-        for (int place = 0; place < symbols; place++) {
-            sketch.sums[place] = in.i64();
-            sketch.checks[place] = in.i32();
+        for (int index = 0; index < symbols; index++) {
+            sketch.sums[index] = in.i64();
+            sketch.checks[index] = in.i32();
         }
         return sketch;
     }

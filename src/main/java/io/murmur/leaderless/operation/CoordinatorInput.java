@@ -26,7 +26,7 @@ public sealed interface CoordinatorInput {
     /// node forwarded.
     ///
     /// @param serviceTime when the message arrived and, for a result, how long the other node needed
-    record PeerSpoke(NodeId from, PeerMessage message, ServiceTime serviceTime) implements CoordinatorInput {}
+    record PeerMessageReceived(NodeId from, PeerMessage message, ServiceTime serviceTime) implements CoordinatorInput {}
 
     /// The local replica has skipped event counters, for instance after a crash. The other replicas must be notified.
     record VoidFound(ReplicaEvent.GapVoided gap) implements CoordinatorInput {}

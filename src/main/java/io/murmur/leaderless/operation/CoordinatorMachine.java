@@ -45,9 +45,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// The maximum number of [GapMachine]s in flight. Further gaps are not announced. The other replicas find them
     /// later, when they compare their partition clocks.
-    private static final int VOIDS_MAX = 1024;
+    private static final int GAP_NOTICES_MAX = 1024;
     /// The maximum number of keys that are read for scans at the same time.
-    private static final int PARTS_MAX = 1024;
+    private static final int SCAN_READS_MAX = 1024;
 
     private final NamespaceSource namespaces;
     private Targets targets;
@@ -57,16 +57,16 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private final RequestTable requests;
     /// The [GapMachine]s in flight. They have their own table, because each may wait a minute for a replica and must
     /// not take up the capacity that clients need.
-    private final RequestTable voids;
+    private final RequestTable gapNotices;
     /// The reads of single keys that scans have started. They have their own table, because a scan that was admitted
     /// must not fail when [#requests] is full.
-    private final RequestTable parts;
+    private final RequestTable scanReads;
     private final List<RequestTable> tables;
     private final ForwardedOperations forwards;
-    private final StaleReplicas laggards = new StaleReplicas();
+    private final StaleReplicas staleReplicas = new StaleReplicas();
     private final AckTimes ackTimes;
     /// Supplies the time in milliseconds after which a write is resent.
-    private final LongSupplier writePatience;
+    private final LongSupplier resendTimeout;
     private final TracedOutputs out = new TracedOutputs();
     /// The current batch of inputs, for latency tracing. All inputs of a batch have the same time.
     private Turn turn = new Turn(0);
@@ -82,13 +82,13 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         this.limits = settings.limits();
         this.settings = settings;
         this.ackTimes = new AckTimes(limits.resendMillis());
-        this.writePatience = ackTimes::patienceMillis;
+        this.resendTimeout = ackTimes::resendTimeoutMillis;
         this.requests = new RequestTable(limits.inFlightMax(), boot);
         // Each table flips a different random bit, so that the tables have different correlation ids. The low bits
         // stay the same, because they identify the coordinator.
-        this.voids = new RequestTable(VOIDS_MAX, boot ^ 1 << (DialogueTable.ASKER_BITS - 1));
-        this.parts = new RequestTable(PARTS_MAX, boot ^ 1 << (DialogueTable.ASKER_BITS - 2));
-        this.tables = List.of(requests, voids, parts);
+        this.gapNotices = new RequestTable(GAP_NOTICES_MAX, boot ^ 1 << (DialogueTable.ASKER_BITS - 1));
+        this.scanReads = new RequestTable(SCAN_READS_MAX, boot ^ 1 << (DialogueTable.ASKER_BITS - 2));
+        this.tables = List.of(requests, gapNotices, scanReads);
         this.forwards = new ForwardedOperations(settings.safeguards(), boot);
     }
 
@@ -100,7 +100,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         if (now.nanos() != turn.beganNanos()) {
             turn = new Turn(now.nanos());
         }
-        out.to(outputs);
+        out.setSink(outputs);
         switch (input) {
             case CoordinatorInput.Submitted submitted -> {
                 long deadlineNanos = now.nanosAfterMillis(submitted.timeoutMillis());
@@ -108,18 +108,18 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 submit(ticket, submitted.operation(), now);
             }
             case CoordinatorInput.Replied replied -> replied(replied, now);
-            case CoordinatorInput.PeerSpoke(var from, PeerMessage.Forward forward, var serviceTime) ->
-                carryOut(from, forward, serviceTime.arrivedNanos(), now);
-            case CoordinatorInput.PeerSpoke(var from, PeerMessage.Forwarded result, var serviceTime) ->
-                forwarded(from, result, serviceTime, now);
-            case CoordinatorInput.VoidFound(var gap) -> offerVoid(gap, now);
+            case CoordinatorInput.PeerMessageReceived(var from, PeerMessage.Forward forward, var serviceTime) ->
+                execute(from, forward, serviceTime.arrivedNanos(), now);
+            case CoordinatorInput.PeerMessageReceived(var from, PeerMessage.Forwarded result, var serviceTime) ->
+                onForwardedResult(from, result, serviceTime, now);
+            case CoordinatorInput.VoidFound(var gap) -> announceGap(gap, now);
             case CoordinatorInput.Ticked _ -> tick(now);
         }
     }
 
     private void tick(Now now) {
         // The reads of scans come first. A scan that ends with its last read is then removed in the same tick.
-        parts.sweep(part -> tick(part, now));
+        scanReads.sweep(scanRead -> tick(scanRead, now));
         List<RequestMachine> outdated = new ArrayList<>(0);
         requests.sweep(request -> {
             if (isOutdated(request, now)) {
@@ -128,15 +128,15 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 tick(request, now);
             }
         });
-        outdated.forEach(request -> goOn(request, now));
-        out.note(null);
-        voids.sweep(offer -> offer.tick(now, out));
+        outdated.forEach(request -> continueInCurrentEpoch(request, now));
+        out.setTrace(null);
+        gapNotices.sweep(notice -> notice.tick(now, out));
     }
 
     private void tick(RequestMachine request, Now now) {
         Ticket ticket = request.ticket();
         if (ticket != null && !request.isDone()) {
-            begin(ticket);
+            traceStep(ticket);
             request.advance(targets.cluster()::isReachable, now, out);
         }
     }
@@ -145,7 +145,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// epoch changes when a replica of the partition moves.
     private boolean isOutdated(RequestMachine request, Now now) {
         Ticket ticket = request.ticket();
-        if (ticket == null || request.isDone() || !ticket.isWorthMore(now) || !request.mayGoOnAnew()) {
+        if (ticket == null || request.isDone() || !ticket.hasTimeLeft(now) || !request.maySwitchEpoch()) {
             return false;
         }
         return request instanceof ForwardMachine || targets.isOutdated(ticket.target());
@@ -154,14 +154,14 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Continues an operation in the current epoch. A write that has created an event resumes with that event, and
     /// any other operation starts again. The operation gets a new correlation id, so replies from the old epoch do
     /// not count.
-    private void goOn(RequestMachine request, Now now) {
+    private void continueInCurrentEpoch(RequestMachine request, Now now) {
         Ticket ticket = Objects.requireNonNull(request.ticket());
         requests.remove(ticket.target().correlation());
         if (request instanceof WriteMachine write && write.hasEvent()) {
-            begin(ticket);
+            traceStep(ticket);
             ClientOperation.OfKey put = write.operation();
             Target target = targets.of(put, requests.nextCorrelation());
-            ticket.goesTo(target);
+            ticket.setTarget(target);
             requests.add(write);
             write.resume(target, levelOf(put, target), now, out);
         } else {
@@ -172,20 +172,20 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// Records the time at which the messages of the current batch were sent. Without this call, the traces would
     /// count the wait for the replies as work of the coordinator.
-    public void left(long nanos) {
-        turn.leave(nanos);
+    public void messagesSent(long nanos) {
+        turn.markSent(nanos);
     }
 
     /// Starts a step in the operation's trace. The messages that are sent next are recorded in that trace.
-    private void begin(Ticket ticket) {
+    private void traceStep(Ticket ticket) {
         ticket.trace().step(turn);
-        out.note(ticket.trace());
+        out.setTrace(ticket.trace());
     }
 
     /// Returns whether any request is in flight, so that the coordinator needs timer ticks. Without ticks, a request
     /// whose replies are lost would never end.
     public boolean hasWork() {
-        return requests.size() + parts.size() + voids.size() > 0;
+        return requests.size() + scanReads.size() + gapNotices.size() > 0;
     }
 
     /// Returns the number of operations in flight. Reads of single keys for scans do not count.
@@ -195,8 +195,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// Starts an operation: selects its replicas, and then executes it on this node or forwards it to another node.
     private void submit(Ticket ticket, ClientOperation operation, Now now) {
-        begin(ticket);
-        ticket.isFor(operation);
+        traceStep(ticket);
+        ticket.setOperation(operation);
         if (requests.isFull()) {
             ticket.fail(Failure.OVERLOADED, out);
             return;
@@ -204,113 +204,113 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         Target target = switch (operation) {
             case ClientOperation.OfKey ofKey -> targets.of(ofKey, requests.nextCorrelation());
             case ClientOperation.List list -> targets.of(list.partition(), requests.nextCorrelation());
-            case ClientOperation.Count count -> targets.ofWhole(count.partition(), requests.nextCorrelation());
-            case ClientOperation.Confirm confirm -> targets.ofWhole(confirm.partition(), requests.nextCorrelation());
+            case ClientOperation.Count count -> targets.ofCompleteReplicas(count.partition(), requests.nextCorrelation());
+            case ClientOperation.Confirm confirm -> targets.ofCompleteReplicas(confirm.partition(), requests.nextCorrelation());
         };
         List<NodeId> reachable = targets.inOrder(target);
         switch (operation) {
             case ClientOperation.OfKey ofKey
-            when targets.isDoneHere(target) -> {
-                List<NodeId> before = !ticket.isForwarded() ? forwards.before(target, ofKey, targets) : List.of();
-                if (before.isEmpty()) {
-                    carryOut(ofKey, new Asked(target, ticket, seenBy(ofKey)), reachable, now);
+            when targets.mayCoordinate(target) -> {
+                List<NodeId> preferredNodes = !ticket.isForwarded() ? forwards.preferredNodes(target, ofKey, targets) : List.of();
+                if (preferredNodes.isEmpty()) {
+                    execute(ofKey, new Submission(target, ticket, seenBySession(ofKey)), reachable, now);
                 } else {
-                    forward(target, ticket, new ForwardMachine.Way(before, true), ofKey, now);
+                    forward(target, ticket, new ForwardMachine.Route(preferredNodes, true), ofKey, now);
                 }
             }
-            case ClientOperation.OfKey ofKey -> forward(target, ticket, ofKey, cannotForward(ticket), now);
+            case ClientOperation.OfKey ofKey -> forward(target, ticket, ofKey, failureIfNotForwarded(ticket), now);
             case ClientOperation.List list ->
-                look(target, ticket, new ScanMachine.Look(operation, listReplicas(list, target), reachable), now);
-            case ClientOperation.Count _ -> look(target, ticket, new ScanMachine.Look(operation, 1, reachable), now);
+                scan(target, ticket, new ScanMachine.Parameters(operation, listQuorum(list, target), reachable), now);
+            case ClientOperation.Count _ -> scan(target, ticket, new ScanMachine.Parameters(operation, 1, reachable), now);
             case ClientOperation.Confirm confirm ->
                 start(target, new WaitMachine(target, ticket, confirm, limits), now);
         }
     }
 
     /// An operation's replicas, its ticket, and the events that its session has seen.
-    private record Asked(Target target, Ticket ticket, VersionVector seen) {}
+    private record Submission(Target target, Ticket ticket, VersionVector seen) {}
 
     /// Returns the events of the partition that the operation's session has seen. The result is empty without a
     /// session.
-    private VersionVector seenBy(ClientOperation.OfKey operation) {
-        Safeguard rule = operation.isWrite() ? Safeguard.SUPERSEDE_WHAT_WAS_SEEN : Safeguard.READ_WHAT_WAS_SEEN;
+    private VersionVector seenBySession(ClientOperation.OfKey operation) {
+        Safeguard rule = operation.isWrite() ? Safeguard.SUPERSEDE_SESSION_READS : Safeguard.MONOTONIC_SESSION_READS;
         return operation instanceof ClientOperation.InSession(_, var seen)
                         && settings.safeguards().has(rule)
                 ? seen
                 : VersionVector.EMPTY;
     }
 
-    private void carryOut(ClientOperation.OfKey operation, Asked asked, List<NodeId> preferred, Now now) {
+    private void execute(ClientOperation.OfKey operation, Submission submission, List<NodeId> preferred, Now now) {
         switch (operation) {
-            case ClientOperation.Get get -> read(asked, get, preferred, now);
-            case ClientOperation.Put put -> write(asked, put, now);
-            case ClientOperation.InSession(var inner, _) -> carryOut(inner, asked, preferred, now);
+            case ClientOperation.Get get -> read(submission, get, preferred, now);
+            case ClientOperation.Put put -> write(submission, put, now);
+            case ClientOperation.InSession(var inner, _) -> execute(inner, submission, preferred, now);
         }
     }
 
-    private void read(Asked asked, ClientOperation.Get get, List<NodeId> preferred, Now now) {
-        Target target = asked.target();
+    private void read(Submission submission, ClientOperation.Get get, List<NodeId> preferred, Now now) {
+        Target target = submission.target();
         int readQuorum = targets.readQuorum(get, target);
         if (!targets.canReach(readQuorum, target)) {
-            asked.ticket().fail(Failure.TOO_FEW_OWNERS, out);
+            submission.ticket().fail(Failure.TOO_FEW_OWNERS, out);
             return;
         }
-        start(target, reading(asked, get.key(), readQuorum, preferred, now), now);
+        start(target, newReadMachine(submission, get.key(), readQuorum, preferred, now), now);
     }
 
-    private ReadMachine reading(Asked asked, Key key, int readQuorum, List<NodeId> preferred, Now now) {
+    private ReadMachine newReadMachine(Submission submission, Key key, int readQuorum, List<NodeId> preferred, Now now) {
         Namespace namespace = namespaces.of(key);
         int writeQuorum =
-                Math.min(namespace.writeQuorum(), asked.target().voters().size());
+                Math.min(namespace.writeQuorum(), submission.target().voters().size());
         var level = new Level(readQuorum, writeQuorum, namespace.conflict(), true);
         boolean allReachable = targets.cluster().reachableOf(preferred) == preferred.size();
-        List<NodeId> order = allReachable ? laggards.last(preferred, now) : preferred;
-        var request = new ReadRequest(key, level, namespace.repair(), order, allReachable, asked.seen());
-        return new ReadMachine(asked.target(), asked.ticket(), request, settings);
+        List<NodeId> order = allReachable ? staleReplicas.staleLast(preferred, now) : preferred;
+        var request = new ReadRequest(key, level, namespace.repair(), order, allReachable, submission.seen());
+        return new ReadMachine(submission.target(), submission.ticket(), request, settings);
     }
 
     /// Returns how many replicas must reply for one page of a scan. A page may contain keys of all namespaces. So
     /// unless the operation has its own read quorum, it needs the greatest read quorum of any namespace.
-    private int listReplicas(ClientOperation.List list, Target target) {
+    private int listQuorum(ClientOperation.List list, Target target) {
         boolean asksEnough = settings.safeguards().has(Safeguard.LIST_FROM_ENOUGH);
         int wanted = Math.min(list.readQuorum(), target.voters().size());
         return wanted > 0 ? wanted : asksEnough ? targets.readQuorumMax(target) : 1;
     }
 
-    private void look(Target target, Ticket ticket, ScanMachine.Look look, Now now) {
-        boolean isPage = look.operation() instanceof ClientOperation.List;
-        if (isPage && !targets.canReach(look.needed(), target)) {
+    private void scan(Target target, Ticket ticket, ScanMachine.Parameters scan, Now now) {
+        boolean isPage = scan.operation() instanceof ClientOperation.List;
+        if (isPage && !targets.canReach(scan.needed(), target)) {
             ticket.fail(Failure.TOO_FEW_OWNERS, out);
         } else {
-            start(target, new ScanMachine(target, ticket, look, settings), now);
+            start(target, new ScanMachine(target, ticket, scan, settings), now);
         }
     }
 
     /// Starts a read for each key on which the replicas' pages disagree. Each read uses the same quorum as the scan.
-    private void readDoubted(ScanMachine page, Now now) {
-        for (Key key : page.takeDoubted()) {
+    private void readUncertainKeys(ScanMachine page, Now now) {
+        for (Key key : page.takeUncertainKeys()) {
             Ticket ticket = page.ticketOf(key);
-            if (parts.isFull()) {
+            if (scanReads.isFull()) {
                 ticket.fail(Failure.OVERLOADED, out);
                 return;
             }
-            Target target = targets.of(targets.cluster().partitionOf(key), parts.nextCorrelation());
-            Asked asked = new Asked(target, ticket, VersionVector.EMPTY);
-            start(parts, target, reading(asked, key, page.needed(), targets.inOrder(target), now), now);
+            Target target = targets.of(targets.cluster().partitionOf(key), scanReads.nextCorrelation());
+            Submission submission = new Submission(target, ticket, VersionVector.EMPTY);
+            start(scanReads, target, newReadMachine(submission, key, page.needed(), targets.inOrder(target), now), now);
         }
     }
 
     /// Starts a write on this node, or fails it at once if fewer than W replicas are reachable.
-    private void write(Asked asked, ClientOperation.Put put, Now now) {
-        Target target = asked.target();
+    private void write(Submission submission, ClientOperation.Put put, Now now) {
+        Target target = submission.target();
         Level level = levelOf(put, target);
         if (!targets.canReach(level.writeQuorum(), target)) {
-            asked.ticket().fail(Failure.TOO_FEW_OWNERS, out);
+            submission.ticket().fail(Failure.TOO_FEW_OWNERS, out);
             return;
         }
 
-        var machine = new WriteMachine(target, asked.ticket(), put, level, settings);
-        machine.follow(asked.seen(), writePatience);
+        var machine = new WriteMachine(target, submission.ticket(), put, level, settings);
+        machine.configure(submission.seen(), resendTimeout);
         start(target, machine, now);
     }
 
@@ -323,7 +323,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         return new Level(targets.readQuorum(put, target), writeQuorum, namespace.conflict(), pushes);
     }
 
-    private static Failure cannotForward(Ticket ticket) {
+    private static Failure failureIfNotForwarded(Ticket ticket) {
         return !ticket.isForwarded() ? Failure.TOO_FEW_OWNERS : Failure.TRY_AGAIN;
     }
 
@@ -336,18 +336,18 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         if (ticket.isForwarded() || others.isEmpty()) {
             ticket.fail(otherwise, out);
         } else {
-            forward(target, ticket, new ForwardMachine.Way(others, false), operation, now);
+            forward(target, ticket, new ForwardMachine.Route(others, false), operation, now);
         }
     }
 
     private void forward(
-            Target target, Ticket ticket, ForwardMachine.Way way, ClientOperation.OfKey operation, Now now) {
+            Target target, Ticket ticket, ForwardMachine.Route route, ClientOperation.OfKey operation, Now now) {
         var message =
                 forwards.next(target.correlation(), operation, ticket.trace().isDetailed());
         start(
                 target,
                 new ForwardMachine(
-                        way, ticket, message, node -> targets.cluster().startOf(node)),
+                        route, ticket, message, node -> targets.cluster().startOf(node)),
                 now);
     }
 
@@ -359,9 +359,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         Target target = targets.of(put, requests.nextCorrelation());
         int needed = targets.writeQuorum(put, target);
         // A replica with a wrong clock cannot create events, but it can store the events of other nodes.
-        int storing = targets.reachableOthers(target).size() + (refused == Failure.CLOCK_AHEAD ? 1 : 0);
-        boolean isForwarded = settings.safeguards().has(Safeguard.HAND_OVER_REFUSED);
-        if (!isForwarded || storing < needed || !write.ticket().isWorthMore(now)) {
+        int availableReplicas = targets.reachableOthers(target).size() + (refused == Failure.CLOCK_AHEAD ? 1 : 0);
+        boolean mayForward = settings.safeguards().has(Safeguard.FORWARD_REFUSED_WRITE);
+        if (!mayForward || availableReplicas < needed || !write.ticket().hasTimeLeft(now)) {
             write.ticket().fail(refused, out);
         } else {
             forward(target, write.ticket(), put, refused, now);
@@ -369,7 +369,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     }
 
     /// Executes an operation that another node has forwarded, unless the message is a duplicate.
-    private void carryOut(NodeId from, PeerMessage.Forward forward, long arrivedNanos, Now now) {
+    private void execute(NodeId from, PeerMessage.Forward forward, long arrivedNanos, Now now) {
         if (forwards.receive(forward)) {
             OperationTrace trace = new OperationTrace(targets.cluster().self(), arrivedNanos, forward.isDetailed());
             long deadlineNanos = now.nanosAfterMillis(forward.timeoutMillis());
@@ -380,31 +380,31 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// Handles the result of an operation that this node forwarded. If the other nodes have not executed the
     /// operation, this node may do so.
-    private void forwarded(NodeId from, PeerMessage.Forwarded result, ServiceTime serviceTime, Now now) {
+    private void onForwardedResult(NodeId from, PeerMessage.Forwarded result, ServiceTime serviceTime, Now now) {
         if (requests.find(result.correlation()) instanceof ForwardMachine machine) {
             OperationTrace trace = machine.ticket().trace();
             trace.step(turn, from, result.correlation(), serviceTime, result.path());
-            out.note(trace);
-            machine.forwarded(
+            out.setTrace(trace);
+            machine.onResult(
                     from, result.outcome(), targets.isMoving(machine.ticket().target()), now, out);
             removeIfDone(requests, result.correlation(), machine);
-            if (machine.isLeftToUs() && targets.isOutdated(machine.ticket().target())) {
+            if (machine.shouldExecuteLocally() && targets.isOutdated(machine.ticket().target())) {
                 submit(machine.ticket(), machine.operation(), now);
-            } else if (machine.isLeftToUs() && machine.operation() instanceof ClientOperation.OfKey operation) {
+            } else if (machine.shouldExecuteLocally() && machine.operation() instanceof ClientOperation.OfKey operation) {
                 Target target = targets.of(operation, requests.nextCorrelation());
-                Asked asked = new Asked(target, machine.ticket(), seenBy(operation));
-                carryOut(operation, asked, targets.inOrder(target), now);
+                Submission submission = new Submission(target, machine.ticket(), seenBySession(operation));
+                execute(operation, submission, targets.inOrder(target), now);
             }
         }
     }
 
-    private void offerVoid(ReplicaEvent.GapVoided gap, Now now) {
-        out.note(null);
-        if (!voids.isFull()) {
-            Target target = targets.ofWhole(gap.partition(), voids.nextCorrelation());
-            var offer =
+    private void announceGap(ReplicaEvent.GapVoided gap, Now now) {
+        out.setTrace(null);
+        if (!gapNotices.isFull()) {
+            Target target = targets.ofCompleteReplicas(gap.partition(), gapNotices.nextCorrelation());
+            var notice =
                     new GapMachine(target, gap, limits, () -> targets.cluster().isReachable(target.self()));
-            start(voids, target, offer, now);
+            start(gapNotices, target, notice, now);
         }
     }
 
@@ -415,7 +415,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void start(RequestTable table, Target target, RequestMachine machine, Now now) {
         Ticket ticket = machine.ticket();
         if (ticket != null) {
-            ticket.goesTo(target);
+            ticket.setTarget(target);
         }
         table.add(machine);
         machine.begin(now, out);
@@ -426,7 +426,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         for (RequestTable table : tables) {
             RequestMachine machine = table.find(replied.reply().correlation());
             if (machine != null && !machine.isDone()) {
-                hear(table, machine, replied, now);
+                deliverReply(table, machine, replied, now);
                 return;
             }
         }
@@ -434,29 +434,29 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// Passes a reply to its request, and then starts any follow-up work: reads for a scan, forwarding a refused
     /// write, or continuing in a new epoch.
-    private void hear(RequestTable table, RequestMachine machine, CoordinatorInput.Replied replied, Now now) {
+    private void deliverReply(RequestTable table, RequestMachine machine, CoordinatorInput.Replied replied, Now now) {
         Ticket ticket = machine.ticket();
         long correlation = replied.reply().correlation();
         if (ticket != null) {
             ticket.trace().step(turn, replied.from(), correlation, replied.serviceTime());
         }
-        out.note(ticket == null ? null : ticket.trace());
-        table.hear(machine, replied, limits, now, out);
+        out.setTrace(ticket == null ? null : ticket.trace());
+        table.deliverReply(machine, replied, limits, now, out);
         if (machine instanceof ScanMachine page) {
-            readDoubted(page, now);
+            readUncertainKeys(page, now);
         } else if (machine instanceof ReadMachine read && read.isDone()) {
-            laggards.note(read.answers(), now);
+            staleReplicas.observe(read.replies(), now);
         } else if (machine instanceof WriteMachine && ticket != null && machine.isDone()) {
-            ackTimes.note(now.nanos() - ticket.trace().arrivedNanos());
+            ackTimes.addSample(now.nanos() - ticket.trace().arrivedNanos());
         }
         removeIfDone(table, correlation, machine);
-        if (machine instanceof WriteMachine write && write.refusedHere() != null) {
-            forward(write, write.refusedHere(), now);
-        } else if (ticket != null && ticket.part() != null) {
-            ScanMachine page = ticket.part().page();
+        if (machine instanceof WriteMachine write && write.localRefusal() != null) {
+            forward(write, write.localRefusal(), now);
+        } else if (ticket != null && ticket.scanRead() != null) {
+            ScanMachine page = ticket.scanRead().scanMachine();
             removeIfDone(requests, page.correlation(), page);
         } else if (replied.reply() instanceof ReplicaReply.StaleEpoch && isOutdated(machine, now)) {
-            goOn(machine, now);
+            continueInCurrentEpoch(machine, now);
         }
     }
 

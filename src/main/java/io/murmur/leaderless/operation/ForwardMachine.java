@@ -30,18 +30,18 @@ final class ForwardMachine implements RequestMachine {
     /// The nodes to which the operation may be forwarded.
     ///
     /// @param replicas one or more reachable nodes, in order of preference
-    /// @param thenHere whether this node executes the operation if none of the other nodes does
-    record Way(List<NodeId> replicas, boolean thenHere) {}
+    /// @param fallsBackToLocal whether this node executes the operation if none of the other nodes does
+    record Route(List<NodeId> replicas, boolean fallsBackToLocal) {}
 
-    private final Way way;
+    private final Route route;
     private final Ticket ticket;
     private final PeerMessage.Forward forward;
     private final ToLongFunction<NodeId> startOf;
     /// The number of replicas that have been asked.
     private int asked;
     /// Identifies the process of the replica that was asked last. The number changes if that node restarts.
-    private long start;
-    private boolean leftToUs;
+    private long askedProcess;
+    private boolean mustExecuteLocally;
 
     /// Whether all nodes have been asked and the last one replied "try again" while a replica was moving. The nodes
     /// may not be replicas any more, so the operation must be submitted again.
@@ -50,9 +50,9 @@ final class ForwardMachine implements RequestMachine {
     /// Creates the request. Nothing is sent until [#begin] is called.
     ///
     /// @param startOf returns the current [ClusterState#startOf] of a node
-    ForwardMachine(Way way, Ticket ticket, PeerMessage.Forward forward, ToLongFunction<NodeId> startOf) {
+    ForwardMachine(Route route, Ticket ticket, PeerMessage.Forward forward, ToLongFunction<NodeId> startOf) {
         this.startOf = startOf;
-        this.way = way;
+        this.route = route;
         this.ticket = ticket;
         this.forward = forward;
     }
@@ -63,10 +63,10 @@ final class ForwardMachine implements RequestMachine {
     }
 
     private void askNext(Now now, Outputs<Outcome> out) {
-        int waitsMillis = ticket.waitsMillis(now);
-        NodeId next = way.replicas().get(asked++);
-        start = startOf.applyAsLong(next);
-        out.send(next, forward.within(waitsMillis), waitsMillis);
+        int timeoutMillis = ticket.remainingMillis(now);
+        NodeId next = route.replicas().get(asked++);
+        askedProcess = startOf.applyAsLong(next);
+        out.send(next, forward.withTimeout(timeoutMillis), timeoutMillis);
     }
 
     @Override
@@ -78,17 +78,17 @@ final class ForwardMachine implements RequestMachine {
     /// Handles the result that another coordinator has sent.
     ///
     /// @param isMoving whether the other nodes may be in another epoch of the partition
-    void forwarded(NodeId from, Outcome outcome, boolean isMoving, Now now, Outputs<Outcome> out) {
+    void onResult(NodeId from, Outcome outcome, boolean isMoving, Now now, Outputs<Outcome> out) {
         if (isDone() || isMisdirected || !(from.equals(current()) || isLateRead(outcome))) {
             return;
         }
-        boolean isLeftToOthers =
-                ticket.isWorthMore(now) && outcome instanceof Outcome.Failed(var failure) && failure.isOfOneNode();
-        if (isLeftToOthers && asked < way.replicas().size()) {
+        boolean mayTryElsewhere =
+                ticket.hasTimeLeft(now) && outcome instanceof Outcome.Failed(var failure) && failure.isSpecificToNode();
+        if (mayTryElsewhere && asked < route.replicas().size()) {
             askNext(now, out);
-        } else if (isLeftToOthers && way.thenHere()) {
-            leftToUs = true;
-        } else if (isLeftToOthers && isMoving && outcome.equals(new Outcome.Failed(Failure.TRY_AGAIN))) {
+        } else if (mayTryElsewhere && route.fallsBackToLocal()) {
+            mustExecuteLocally = true;
+        } else if (mayTryElsewhere && isMoving && outcome.equals(new Outcome.Failed(Failure.TRY_AGAIN))) {
             isMisdirected = true;
         } else {
             ticket.answer(outcome, out);
@@ -98,12 +98,12 @@ final class ForwardMachine implements RequestMachine {
     /// Returns true only if the operation must be submitted again. Otherwise the node that received the operation
     /// finishes it, even if the epoch changes.
     @Override
-    public boolean mayGoOnAnew() {
+    public boolean maySwitchEpoch() {
         return isMisdirected;
     }
 
     private NodeId current() {
-        return way.replicas().get(asked - 1);
+        return route.replicas().get(asked - 1);
     }
 
     /// Returns whether the outcome is the successful result of a read. Such a result is valid even if it arrives
@@ -119,14 +119,14 @@ final class ForwardMachine implements RequestMachine {
         }
         if (forward.operation().isWrite()) {
             end(now, out);
-        } else if (asked < way.replicas().size() && ticket.isWorthMore(now)) {
+        } else if (asked < route.replicas().size() && ticket.hasTimeLeft(now)) {
             askNext(now, out);
         }
     }
 
     /// Returns whether the node that was asked last has become silent or has restarted.
     private boolean isSilent() {
-        return start == ClusterState.SILENT || startOf.applyAsLong(current()) != start;
+        return askedProcess == ClusterState.SILENT || startOf.applyAsLong(current()) != askedProcess;
     }
 
     @Override
@@ -136,8 +136,8 @@ final class ForwardMachine implements RequestMachine {
 
     /// Returns whether this node must execute the operation, because no other node did. In that case this machine is
     /// done, but the client has no reply yet.
-    boolean isLeftToUs() {
-        return leftToUs;
+    boolean shouldExecuteLocally() {
+        return mustExecuteLocally;
     }
 
     ClientOperation operation() {
@@ -151,6 +151,6 @@ final class ForwardMachine implements RequestMachine {
 
     @Override
     public boolean isDone() {
-        return leftToUs || ticket.isOver();
+        return mustExecuteLocally || ticket.isOver();
     }
 }

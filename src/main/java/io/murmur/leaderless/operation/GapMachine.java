@@ -8,7 +8,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -21,21 +21,21 @@ import org.jspecify.annotations.Nullable;
 /// misses the notice finds the gap later, when the replicas compare their partition clocks.
 final class GapMachine implements RequestMachine {
 
-    private final ReplicaRequest offer;
+    private final ReplicaRequest notice;
     private final Poll poll;
-    private final BooleanSupplier mayClaim;
+    private final BooleanSupplier maySend;
 
     /// Creates the request. Nothing is sent until [#begin] is called.
     ///
-    /// @param mayClaim tells whether this node is sure that its data directory was not restored from an old copy. The
+    /// @param maySend tells whether this node is sure that its data directory was not restored from an old copy. The
     ///     notice waits until then, because counters that look skipped in an old copy may have been used for writes
     ///     (found by simulation)
-    GapMachine(Target target, ReplicaEvent.GapVoided gap, ReplicationLimits limits, BooleanSupplier mayClaim) {
-        this.mayClaim = mayClaim;
-        this.offer = new ReplicaRequest.FillVoid(target.routing(0), gap.actor(), gap.from(), gap.to());
+    GapMachine(Target target, ReplicaEvent.GapVoided gap, ReplicationLimits limits, BooleanSupplier maySend) {
+        this.maySend = maySend;
+        this.notice = new ReplicaRequest.FillVoid(target.routing(0), gap.actor(), gap.from(), gap.to());
         List<NodeId> replicas = target.replicas();
         this.poll =
-                new Poll(replicas, replicas.size(), Patience.steady(limits.resendMillis(), limits.voidAttemptsMax()));
+                new Poll(replicas, replicas.size(), RetryPolicy.fixedInterval(limits.resendMillis(), limits.voidAttemptsMax()));
         poll.agree(target.self());
     }
 
@@ -45,8 +45,8 @@ final class GapMachine implements RequestMachine {
     }
 
     private void send(Now now, Outputs<Outcome> out) {
-        if (mayClaim.getAsBoolean()) {
-            poll.ask(offer, now, out);
+        if (maySend.getAsBoolean()) {
+            poll.ask(notice, now, out);
         } else {
             poll.pass(now);
         }

@@ -64,15 +64,15 @@ final class ReadMachine implements RequestMachine {
     private final ReplicationLimits limits;
     private final Safeguards safeguards;
     private final ObjectMerge merge;
-    private ReadRound answers;
+    private ReadRound replies;
     /// The objects that were received in the previous round of read requests.
-    private List<StoredObject> before = List.of();
+    private List<StoredObject> previousObjects = List.of();
     /// The repair in progress, or null while the read is still collecting replies.
     private @Nullable RepairRound repairing;
     /// Whether the read may ask more than R replicas, in the hope that this makes a repair unnecessary.
-    private boolean mayLookFurther;
+    private boolean mayAskExtraReplicas;
     /// Whether the read is waiting for these additional replicas.
-    private boolean looksFurther;
+    private boolean asksExtraReplicas;
     /// Whether the objects of fallback nodes count. It becomes false when a replica refuses the merged object because
     /// it has purged that object. Fallback nodes do not learn of purges.
     private boolean trustsFallbacks = true;
@@ -90,57 +90,57 @@ final class ReadMachine implements RequestMachine {
         this.limits = settings.limits();
         this.safeguards = settings.safeguards();
         this.merge = new ObjectMerge(safeguards);
-        this.answers = new ReadRound(0, target, request, limits.unaskedBytesMax(), merge);
-        this.mayLookFurther = request.allReachable() && target.fallbacks().isEmpty();
+        this.replies = new ReadRound(0, target, request, limits.unaskedBytesMax(), merge);
+        this.mayAskExtraReplicas = request.allReachable() && target.fallbacks().isEmpty();
     }
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
         retryNanos = now.nanosAfterMillis(limits.hedgeMillis());
-        answers.askQuorum(ticket.waitsMillis(now), out);
+        replies.askQuorum(ticket.remainingMillis(now), out);
     }
 
     private void askUpTo(int count, Now now, Outputs<Outcome> out) {
         retryNanos = now.nanosAfterMillis(limits.hedgeMillis());
-        answers.askUpTo(count, ticket.waitsMillis(now), out);
+        replies.askUpTo(count, ticket.remainingMillis(now), out);
     }
 
     private int phase() {
-        return answers.number() + (repairing == null ? 0 : 1);
+        return replies.number() + (repairing == null ? 0 : 1);
     }
 
     @Override
     public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (!target.isOf(reply.correlation(), phase()) || !target.replicas().contains(from)) {
+        if (!target.belongsToPhase(reply.correlation(), phase()) || !target.replicas().contains(from)) {
             return;
         }
         boolean isFallback = target.mayHoldPurged(from);
         heldBytes += reply.objectBytes();
         switch (reply) {
             case ReplicaReply.Held _, ReplicaReply.HeldBehind _, ReplicaReply.HeldDigest _
-            when isFallback && !trustsFallbacks -> hear(from, StoredObject.ABSENT, false, now, out);
-            case ReplicaReply.Held(_, var object) -> hear(from, object, false, now, out);
-            case ReplicaReply.HeldBehind(_, var object) -> hear(from, object, true, now, out);
+            when isFallback && !trustsFallbacks -> onObject(from, StoredObject.ABSENT, false, now, out);
+            case ReplicaReply.Held(_, var object) -> onObject(from, object, false, now, out);
+            case ReplicaReply.HeldBehind(_, var object) -> onObject(from, object, true, now, out);
             case ReplicaReply.HeldDigest(_, var digest) -> {
-                if (answers.tell(from, digest)) {
+                if (replies.addDigest(from, digest)) {
                     compare(now, out);
                 }
             }
             case ReplicaReply.Stored(_, var beyond) -> countHolder(from, beyond, now, out);
             case ReplicaReply.Refused(_, var reason)
-            when reason == Refusal.SEEN_BEFORE && repairing != null && repairing.isGone(from) -> {
+            when reason == Refusal.SEEN_BEFORE && repairing != null && repairing.recordPurged(from) -> {
                 // If the object was lost rather than deleted, anti-entropy detects that. The replica then accepts the
                 // object when it is sent again.
-                if (mayBeginAnew()) {
-                    beginAnew(now, out);
+                if (mayRestart()) {
+                    restart(now, out);
                 }
             }
             case ReplicaReply.Refused(_, var reason)
-            when reason == Refusal.DISK_FULL && ticket.part() != null && repairing != null && !repairing.lacksSome() ->
+            when reason == Refusal.DISK_FULL && ticket.scanRead() != null && repairing != null && !repairing.awaitsRequiredReplica() ->
                 finish(out);
             case ReplicaReply.Refused(_, var reason) -> {
                 trustsFallbacks &= isFallback || reason != Refusal.SEEN_BEFORE;
-                turnToOthers(from, now, out);
+                onRefusal(from, now, out);
             }
             // This node or the replica is about to learn the next epoch, so retry at the next tick.
             case ReplicaReply.StaleEpoch _ -> retryNanos = now.nanos();
@@ -148,63 +148,63 @@ final class ReadMachine implements RequestMachine {
         }
     }
 
-    private void hear(NodeId from, StoredObject object, boolean isBehind, Now now, Outputs<Outcome> out) {
-        answers.show(from, object, isBehind);
+    private void onObject(NodeId from, StoredObject object, boolean isBehind, Now now, Outputs<Outcome> out) {
+        replies.addObject(from, object, isBehind);
         compare(now, out);
     }
 
     /// Turns to the other replicas after one has refused. The cause, such as a full disk, may affect only one node.
-    private void turnToOthers(NodeId from, Now now, Outputs<Outcome> out) {
+    private void onRefusal(NodeId from, Now now, Outputs<Outcome> out) {
         if (repairing == null) {
-            if (!stopsLooking(now, out)) {
-                askUpTo(answers.asked() + 1, now, out);
+            if (!stopAskingExtraReplicas(now, out)) {
+                askUpTo(replies.asked() + 1, now, out);
             }
-        } else if (repairing.isLacking(from)) {
-            beginAnew(now, out);
+        } else if (repairing.isRequired(from)) {
+            restart(now, out);
         } else if (!repairing.isSentToAll()) {
             repairing.sendToAll(out);
         }
     }
 
-    private boolean mayBeginAnew() {
-        return answers.number() + 2 < PHASES_MAX;
+    private boolean mayRestart() {
+        return replies.number() + 2 < PHASES_MAX;
     }
 
-    private void beginAnew(Now now, Outputs<Outcome> out) {
-        if (!mayBeginAnew()) {
+    private void restart(Now now, Outputs<Outcome> out) {
+        if (!mayRestart()) {
             ticket.fail(Failure.TRY_AGAIN, out);
             return;
         }
         repairing = null;
-        before = answers.objects();
-        answers = new ReadRound(answers.number() + 2, target, request, limits.unaskedBytesMax(), merge);
-        looksFurther = false;
+        previousObjects = replies.objects();
+        replies = new ReadRound(replies.number() + 2, target, request, limits.unaskedBytesMax(), merge);
+        asksExtraReplicas = false;
         begin(now, out);
     }
 
     /// Compares the replies received so far, and chooses the next step: wait, ask more replicas, repair, or reply.
     private void compare(Now now, Outputs<Outcome> out) {
-        if (repairing != null || answers.quorum() < level.readQuorum()) {
+        if (repairing != null || replies.quorum() < level.readQuorum()) {
             return;
         }
-        if (answers.areAllBehind() && answers.count() < target.replicas().size()) {
-            askUpTo(answers.asked() + 1, now, out);
+        if (replies.areAllBehind() && replies.count() < target.replicas().size()) {
+            askUpTo(replies.asked() + 1, now, out);
             return;
         }
-        if (answers.areAllBehind() && target.awaitsRows() && safeguards.has(Safeguard.WAIT_FOR_LEAVING_REPLICA)) {
+        if (replies.areAllBehind() && target.awaitsRows() && safeguards.has(Safeguard.WAIT_FOR_LEAVING_REPLICA)) {
             return;
         }
-        List<NodeId> unlike = answers.merge();
-        unlike.forEach(replica -> answers.ask(replica, true, ticket.waitsMillis(now), out));
-        if (!unlike.isEmpty()) {
+        List<NodeId> differing = replies.merge();
+        differing.forEach(replica -> replies.ask(replica, true, ticket.remainingMillis(now), out));
+        if (!differing.isEmpty()) {
             return;
         }
-        if (before.stream().anyMatch(answers::supersedes)) {
-            beginAnew(now, out);
-        } else if (answers.holders() == answers.count() || !safeguards.has(Safeguard.READ_REPAIR)) {
+        if (previousObjects.stream().anyMatch(replies::hasValueSupersededIn)) {
+            restart(now, out);
+        } else if (replies.holders() == replies.count() || !safeguards.has(Safeguard.READ_REPAIR)) {
             finish(out);
-        } else if (mayLookFurther && answers.count() < request.preferred().size() && !isSettled()) {
-            looksFurther = true;
+        } else if (mayAskExtraReplicas && replies.count() < request.preferred().size() && !mayReplyWithoutRepair()) {
+            asksExtraReplicas = true;
             askUpTo(request.preferred().size(), now, out);
         } else {
             repair(now, out);
@@ -212,45 +212,45 @@ final class ReadMachine implements RequestMachine {
     }
 
     /// Returns whether the client may get the merged object without waiting for a repair.
-    private boolean isSettled() {
-        return isHeldByMany()
-                || (answers.quorumOfHolders() >= needed
-                        && target.replicas().stream().noneMatch(this::isLacking));
+    private boolean mayReplyWithoutRepair() {
+        return isHeldByQuorum()
+                || (replies.quorumOfHolders() >= needed
+                        && target.replicas().stream().noneMatch(this::mayHavePurged));
     }
 
-    private boolean isHeldByMany() {
-        return target.fallbacks().isEmpty() && answers.quorumOfHolders() >= Math.max(needed, level.readQuorum());
+    private boolean isHeldByQuorum() {
+        return target.fallbacks().isEmpty() && replies.quorumOfHolders() >= Math.max(needed, level.readQuorum());
     }
 
     /// Returns whether the replica may have purged a delete of a merged value. Only the first round checks this (step
     /// 4).
-    private boolean isLacking(NodeId replica) {
-        return before.isEmpty() && safeguards.has(Safeguard.READ_AGAIN) && answers.mayHavePurged(replica);
+    private boolean mayHavePurged(NodeId replica) {
+        return previousObjects.isEmpty() && safeguards.has(Safeguard.READ_AGAIN) && replies.mayHavePurged(replica);
     }
 
     /// Stops waiting for more than R replicas, because an additional replica has refused or is late.
     ///
     /// @return false if the read was not waiting for additional replicas
-    private boolean stopsLooking(Now now, Outputs<Outcome> out) {
-        mayLookFurther = false;
-        if (!looksFurther) {
+    private boolean stopAskingExtraReplicas(Now now, Outputs<Outcome> out) {
+        mayAskExtraReplicas = false;
+        if (!asksExtraReplicas) {
             return false;
         }
-        looksFurther = false;
+        asksExtraReplicas = false;
         compare(now, out);
         return true;
     }
 
     private void repair(Now now, Outputs<Outcome> out) {
-        var routing = target.routing(answers.number() + 1);
-        var repair = new ReplicaRequest.Merge(routing, request.key(), answers.merged(), List.of());
+        var routing = target.routing(replies.number() + 1);
+        var repair = new ReplicaRequest.Merge(routing, request.key(), replies.merged(), List.of());
         RepairRound round =
-                new RepairRound(target, repair, answers, needed, replica -> !isHeldByMany() && isLacking(replica));
+                new RepairRound(target, repair, replies, needed, replica -> !isHeldByQuorum() && mayHavePurged(replica));
         repairing = round;
         if (request.repair() != ReadRepair.OFF) {
             round.send(out);
-        } else if (round.lacksSome()) {
-            beginAnew(now, out);
+        } else if (round.awaitsRequiredReplica()) {
+            restart(now, out);
             return;
         }
         finishIfHeld(round, out);
@@ -258,10 +258,10 @@ final class ReadMachine implements RequestMachine {
 
     private void countHolder(NodeId from, StoredObject beyond, Now now, Outputs<Outcome> out) {
         RepairRound round = repairing;
-        if (round != null && round.store(from, beyond)) {
+        if (round != null && round.recordStored(from, beyond)) {
             finishIfHeld(round, out);
         } else if (round != null) {
-            beginAnew(now, out);
+            restart(now, out);
         }
     }
 
@@ -272,12 +272,12 @@ final class ReadMachine implements RequestMachine {
     }
 
     private void finish(Outputs<Outcome> out) {
-        ticket.answer(new Outcome.Read(answers.merged()), out);
+        ticket.answer(new Outcome.Read(replies.merged()), out);
     }
 
     @Override
-    public boolean isInVain(Predicate<NodeId> isReachable) {
-        return repairing != null ? !repairing.canBeHeld(isReachable) : !answers.canReachQuorum(isReachable);
+    public boolean isQuorumUnreachable(Predicate<NodeId> isReachable) {
+        return repairing != null ? !repairing.canBeHeld(isReachable) : !replies.canReachQuorum(isReachable);
     }
 
     @Override
@@ -290,22 +290,22 @@ final class ReadMachine implements RequestMachine {
     /// Handles late replies: asks all replicas that have not replied, or resends the merged object.
     private void retry(Now now, Outputs<Outcome> out) {
         retryNanos = now.nanosAfterMillis(limits.resendMillis());
-        if (repairing != null && repairing.lacksSome()) {
-            beginAnew(now, out);
+        if (repairing != null && repairing.awaitsRequiredReplica()) {
+            restart(now, out);
             return;
         }
         if (repairing != null) {
             repairing.sendToAll(out);
             return;
         }
-        if (!stopsLooking(now, out)) {
-            answers.askSilent(ticket.waitsMillis(now), out);
+        if (!stopAskingExtraReplicas(now, out)) {
+            replies.askSilent(ticket.remainingMillis(now), out);
         }
     }
 
     /// Returns the current round, with the replies received so far.
-    ReadRound answers() {
-        return answers;
+    ReadRound replies() {
+        return replies;
     }
 
     @Override

@@ -27,7 +27,7 @@ sealed interface RequestMachine
         if (isDone()) {
             return;
         }
-        if (ticket != null && (now.hasReached(ticket.deadlineNanos()) || isInVain(isReachable))) {
+        if (ticket != null && (now.hasReached(ticket.deadlineNanos()) || isQuorumUnreachable(isReachable))) {
             end(now, out);
         } else {
             tick(now, out);
@@ -45,12 +45,12 @@ sealed interface RequestMachine
 
     /// Returns whether too few of the required replicas are reachable. The request then ends at once instead of
     /// waiting for its deadline.
-    default boolean isInVain(Predicate<NodeId> isReachable) {
+    default boolean isQuorumUnreachable(Predicate<NodeId> isReachable) {
         return false;
     }
 
     /// Returns whether the operation may now move to a later epoch of its partition.
-    default boolean mayGoOnAnew() {
+    default boolean maySwitchEpoch() {
         return true;
     }
 

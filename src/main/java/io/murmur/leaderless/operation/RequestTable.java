@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 /// | phase | 4 | the phase of the request that sent the message |
 final class RequestTable {
 
-    static final int PLACES_MAX = ReplicationLimits.IN_FLIGHT_MAX;
+    static final int CAPACITY_MAX = ReplicationLimits.IN_FLIGHT_MAX;
 
-    private static final int PLACE_SHIFT = Target.PHASE_BITS;
-    private static final int GENERATION_SHIFT = PLACE_SHIFT + 16;
+    private static final int INDEX_SHIFT = Target.PHASE_BITS;
+    private static final int GENERATION_SHIFT = INDEX_SHIFT + 16;
     private static final long GENERATION_MASK = (1L << (Long.SIZE - DialogueTable.ASKER_BITS - GENERATION_SHIFT)) - 1;
 
-    private final long asker;
+    private final long requester;
     private final @Nullable RequestMachine[] machines;
     private final int[] generations;
     /// A stack of the unused indexes.
@@ -43,15 +43,15 @@ final class RequestTable {
 
     /// Creates an empty table.
     ///
-    /// @param asker identifies this table in its correlation ids, see [DialogueTable#askerOf]
-    RequestTable(int capacity, long asker) {
-        Invariant.check(capacity > 0 && capacity <= PLACES_MAX, "the capacity of a request table must be 1 to 65536");
-        this.asker = DialogueTable.prefixOf(asker);
+    /// @param requester identifies this table in its correlation ids, see [DialogueTable#askerOf]
+    RequestTable(int capacity, long requester) {
+        Invariant.check(capacity > 0 && capacity <= CAPACITY_MAX, "the capacity of a request table must be 1 to 65536");
+        this.requester = DialogueTable.prefixOf(requester);
         this.machines = new RequestMachine[capacity];
         this.generations = new int[capacity];
         this.free = new int[capacity];
-        for (int place = capacity - 1; place >= 0; place--) {
-            free[freeCount++] = place;
+        for (int index = capacity - 1; index >= 0; index--) {
+            free[freeCount++] = index;
         }
     }
 
@@ -65,26 +65,26 @@ final class RequestTable {
 
     /// Returns the correlation id that the next added request will have. Its phase bits are zero.
     long nextCorrelation() {
-        int place = free[freeCount - 1];
-        return correlation(place);
+        int index = free[freeCount - 1];
+        return correlation(index);
     }
 
-    private long correlation(int place) {
-        return asker | (generations[place] & GENERATION_MASK) << GENERATION_SHIFT | (long) place << PLACE_SHIFT;
+    private long correlation(int index) {
+        return requester | (generations[index] & GENERATION_MASK) << GENERATION_SHIFT | (long) index << INDEX_SHIFT;
     }
 
     void add(RequestMachine machine) {
-        int place = free[--freeCount];
-        machines[place] = machine;
-        end = Math.max(end, place + 1);
+        int index = free[--freeCount];
+        machines[index] = machine;
+        end = Math.max(end, index + 1);
     }
 
     /// Returns the request to which a reply belongs, or null if that request has ended.
     @Nullable
     RequestMachine find(long correlation) {
-        int place = (int) (correlation >>> PLACE_SHIFT) & (PLACES_MAX - 1);
-        long phaseless = correlation >>> PLACE_SHIFT << PLACE_SHIFT;
-        return place < machines.length && correlation(place) == phaseless ? machines[place] : null;
+        int index = (int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1);
+        long phaseless = correlation >>> INDEX_SHIFT << INDEX_SHIFT;
+        return index < machines.length && correlation(index) == phaseless ? machines[index] : null;
     }
 
     /// Passes a reply to its request, within the memory limit for reads.
@@ -92,7 +92,7 @@ final class RequestTable {
     /// A read fails as overloaded if the object in the reply would exceed [ReplicationLimits#readBytesMax]. Otherwise
     /// a few clients that read many large objects at once could exhaust the node's memory. The limit does not apply
     /// to small objects, or to a request that is the only one that holds objects.
-    void hear(
+    void deliverReply(
             RequestMachine machine,
             CoordinatorInput.Replied replied,
             ReplicationLimits limits,
@@ -100,10 +100,10 @@ final class RequestTable {
             Outputs<Outcome> out) {
         long bytes = replied.reply().objectBytes();
         boolean isAlone = heldBytes == machine.heldBytes();
-        boolean hasRoom =
+        boolean fitsInMemory =
                 bytes <= 2L * limits.unaskedBytesMax() || isAlone || heldBytes + bytes <= limits.readBytesMax();
         Ticket ticket = machine.ticket();
-        if (machine instanceof ReadMachine && ticket != null && !hasRoom) {
+        if (machine instanceof ReadMachine && ticket != null && !fitsInMemory) {
             ticket.fail(Failure.OVERLOADED, out);
         } else {
             long before = machine.heldBytes();
@@ -114,26 +114,26 @@ final class RequestTable {
 
     /// Removes a request that is done, and frees its index.
     void remove(long correlation) {
-        free((int) (correlation >>> PLACE_SHIFT) & (PLACES_MAX - 1));
+        free((int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1));
     }
 
-    private void free(int place) {
-        RequestMachine machine = machines[place];
+    private void free(int index) {
+        RequestMachine machine = machines[index];
         heldBytes -= machine == null ? 0 : machine.heldBytes();
-        machines[place] = null;
-        generations[place]++;
-        free[freeCount++] = place;
+        machines[index] = null;
+        generations[index]++;
+        free[freeCount++] = index;
     }
 
     /// Passes every request to `visitor`, in the order of their indexes. Removes each request that is done after the
     /// visit.
     void sweep(Consumer<RequestMachine> visitor) {
-        for (int place = 0; place < end; place++) {
-            RequestMachine machine = machines[place];
+        for (int index = 0; index < end; index++) {
+            RequestMachine machine = machines[index];
             if (machine != null) {
                 visitor.accept(machine);
                 if (machine.isDone()) {
-                    free(place);
+                    free(index);
                 }
             }
         }

@@ -22,28 +22,29 @@ import org.jspecify.annotations.Nullable;
 /// Executes a scan of one partition: counts its keys, or lists one page of them. A count needs one replica. A page is
 /// merged from the pages of R replicas. If a replica refuses or does not reply in time, the next replica is asked.
 ///
-/// The replicas' pages may disagree on some keys ([MergedPage]). The coordinator takes these keys ([#takeDoubted])
-/// and starts an ordinary read for each of them, with a ticket from [#ticketOf]. Keys that turn out to have no value
-/// are left out of the page. The scan fails if one of these reads fails, or if the deadline passes.
+/// The replicas' pages may disagree on some keys ([MergedPage]). The coordinator takes these keys
+/// ([#takeUncertainKeys]) and starts an ordinary read for each of them, with a ticket from [#ticketOf]. Keys that turn
+/// out to have no value are left out of the page. The scan fails if one of these reads fails, or if the deadline
+/// passes.
 final class ScanMachine implements RequestMachine {
 
     /// The maximum number of keys that are read for one page. They are read at the same time, and their values may be
     /// large.
-    static final int DOUBTED_MAX = 64;
+    static final int UNCERTAIN_KEYS_MAX = 64;
 
     private final Target target;
     private final Ticket ticket;
-    private final Look look;
+    private final Parameters parameters;
     private final ReplicationLimits limits;
-    private final boolean readsWhatDiffers;
+    private final boolean readsUncertainKeys;
     private final Map<NodeId, ReplicaReply.RowsListed> pages = new TreeMap<>();
     /// The keys that were read and turned out to have no value.
-    private final Set<Key> dead = new TreeSet<>();
+    private final Set<Key> keysWithoutValue = new TreeSet<>();
     private @Nullable MergedPage merged;
-    private List<Key> doubted = List.of();
+    private List<Key> uncertainKeys = List.of();
     private boolean isAbandoned;
     /// The number of reads of single keys that have not finished.
-    private int unread;
+    private int pendingReads;
     private int next;
     private long retryNanos;
     private long wallMillis;
@@ -53,14 +54,14 @@ final class ScanMachine implements RequestMachine {
     /// @param operation a [ClientOperation.List] or a [ClientOperation.Count]
     /// @param needed the number of replicas that must reply, which is 1 for a count
     /// @param preferred the replicas in the order in which they are asked, with the reachable ones first
-    record Look(ClientOperation operation, int needed, List<NodeId> preferred) {}
+    record Parameters(ClientOperation operation, int needed, List<NodeId> preferred) {}
 
-    ScanMachine(Target target, Ticket ticket, Look look, CoordinatorSettings settings) {
+    ScanMachine(Target target, Ticket ticket, Parameters parameters, CoordinatorSettings settings) {
         this.target = target;
         this.ticket = ticket;
-        this.look = look;
+        this.parameters = parameters;
         this.limits = settings.limits();
-        this.readsWhatDiffers = settings.safeguards().has(Safeguard.READ_WHAT_LISTS_DIFFER_IN);
+        this.readsUncertainKeys = settings.safeguards().has(Safeguard.READ_DISPUTED_KEYS);
     }
 
     @Override
@@ -68,7 +69,7 @@ final class ScanMachine implements RequestMachine {
         wallMillis = now.wallMillis();
         int beyondQuorum = target.voters().isJoint() ? 1 : 0;
         for (int asked = 0;
-                asked < Math.min(look.needed() + beyondQuorum, look.preferred().size());
+                asked < Math.min(parameters.needed() + beyondQuorum, parameters.preferred().size());
                 asked++) {
             askNext(now, out);
         }
@@ -76,20 +77,20 @@ final class ScanMachine implements RequestMachine {
 
     private void askNext(Now now, Outputs<Outcome> out) {
         retryNanos = now.nanosAfterMillis(limits.resendMillis());
-        List<NodeId> preferred = look.preferred();
+        List<NodeId> preferred = parameters.preferred();
         while (pages.containsKey(preferred.get(next % preferred.size()))) {
             next++;
         }
         NodeId replica = preferred.get(next % preferred.size());
         next++;
-        ReplicaRequest request = switch (look.operation()) {
+        ReplicaRequest request = switch (parameters.operation()) {
             case ClientOperation.List(_, var fromHash, var limit, var database, _) ->
                 new ReplicaRequest.ListRows(target.routing(0), fromHash, limit, wallMillis, database);
             case ClientOperation.Count _ -> new ReplicaRequest.Count(target.routing(0));
             case ClientOperation.OfKey _, ClientOperation.Confirm _ ->
             throw new IllegalStateException("a scan can only list or count keys");
         };
-        out.send(replica, request, ticket.waitsMillis(now));
+        out.send(replica, request, ticket.remainingMillis(now));
     }
 
     @Override
@@ -100,13 +101,13 @@ final class ScanMachine implements RequestMachine {
         switch (reply) {
             case ReplicaReply.RowsListed page -> {
                 pages.put(from, page);
-                if (target.voters().count(pages::containsKey) >= look.needed()) {
+                if (target.voters().count(pages::containsKey) >= parameters.needed()) {
                     merge(out);
                 }
             }
             case ReplicaReply.Counted(_, var keys) -> ticket.answer(new Outcome.Counted(keys), out);
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ -> {
-                if (next < look.preferred().size()) {
+                if (next < parameters.preferred().size()) {
                     askNext(now, out);
                 }
             }
@@ -115,25 +116,25 @@ final class ScanMachine implements RequestMachine {
     }
 
     private void merge(Outputs<Outcome> out) {
-        MergedPage page = MergedPage.of(List.copyOf(pages.values()), DOUBTED_MAX);
+        MergedPage page = MergedPage.of(List.copyOf(pages.values()), UNCERTAIN_KEYS_MAX);
         merged = page;
-        if (readsWhatDiffers) {
-            doubted = page.doubted();
-            unread = doubted.size();
+        if (readsUncertainKeys) {
+            uncertainKeys = page.uncertainKeys();
+            pendingReads = uncertainKeys.size();
         }
         finishIfRead(page, out);
     }
 
     /// Returns the keys that must be read because the replicas disagree on them. Each key is returned only once.
-    List<Key> takeDoubted() {
-        List<Key> taken = doubted;
-        doubted = List.of();
+    List<Key> takeUncertainKeys() {
+        List<Key> taken = uncertainKeys;
+        uncertainKeys = List.of();
         return taken;
     }
 
     /// Returns the number of replicas that must reply to the scan, and to each read of a single key.
     int needed() {
-        return look.needed();
+        return parameters.needed();
     }
 
     long correlation() {
@@ -142,11 +143,11 @@ final class ScanMachine implements RequestMachine {
 
     /// Returns a ticket for the read of `key`, which delivers the outcome of that read to this scan.
     Ticket ticketOf(Key key) {
-        return new Ticket(new Ticket.Part(this, key), ticket);
+        return new Ticket(new Ticket.ScanRead(this, key), ticket);
     }
 
     /// Handles the outcome of the read of one key.
-    void read(Key key, Outcome outcome, Outputs<Outcome> out) {
+    void onKeyRead(Key key, Outcome outcome, Outputs<Outcome> out) {
         MergedPage page = merged;
         if (isDone() || page == null) {
             return;
@@ -156,16 +157,16 @@ final class ScanMachine implements RequestMachine {
             return;
         }
         if (!object.isAliveAt(wallMillis)) {
-            dead.add(key);
+            keysWithoutValue.add(key);
         }
-        unread--;
+        pendingReads--;
         finishIfRead(page, out);
     }
 
     private void finishIfRead(MergedPage page, Outputs<Outcome> out) {
-        if (unread == 0) {
+        if (pendingReads == 0) {
             List<Key> keys = new ArrayList<>(page.keys());
-            keys.removeIf(dead::contains);
+            keys.removeIf(keysWithoutValue::contains);
             ticket.answer(new Outcome.Listed(keys, page.nextHash(), page.last()), out);
         }
     }

@@ -21,43 +21,43 @@ final class Ticket {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// The read of a key on which the replicas of a scan disagree.
-    record Part(ScanMachine page, Key key) {}
+    record ScanRead(ScanMachine scanMachine, Key key) {}
 
-    private final @Nullable NodeId asker;
+    private final @Nullable NodeId forwarder;
     private final long number;
     private final long deadlineNanos;
     private final OperationTrace trace;
-    private final @Nullable Part part;
+    private final @Nullable ScanRead scanRead;
     private boolean answered;
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
 
     /// Creates the ticket of a client's operation.
     ///
-    /// @param asker the node that forwarded the operation, or null if the client is connected to this node
+    /// @param forwarder the node that forwarded the operation, or null if the client is connected to this node
     /// @param number the number that identifies the client's request, or the correlation id of the forwarding node
     /// @param deadlineNanos the monotonic time at which the client stops waiting for the outcome
     /// @param trace records how long each step of the request takes
-    Ticket(@Nullable NodeId asker, long number, long deadlineNanos, OperationTrace trace) {
-        this.asker = asker;
+    Ticket(@Nullable NodeId forwarder, long number, long deadlineNanos, OperationTrace trace) {
+        this.forwarder = forwarder;
         this.number = number;
         this.deadlineNanos = deadlineNanos;
         this.trace = trace;
-        this.part = null;
+        this.scanRead = null;
     }
 
     /// Creates the ticket for a read that belongs to a scan. The read shares the deadline and the trace of the scan.
-    Ticket(Part part, Ticket scan) {
-        this.asker = null;
+    Ticket(ScanRead scanRead, Ticket scan) {
+        this.forwarder = null;
         this.number = 0;
         this.deadlineNanos = scan.deadlineNanos;
         this.trace = scan.trace;
-        this.part = part;
+        this.scanRead = scanRead;
     }
 
     /// Stores the operation, so that it can be submitted again.
-    void isFor(ClientOperation asked) {
-        operation = asked;
+    void setOperation(ClientOperation current) {
+        operation = current;
     }
 
     ClientOperation operation() {
@@ -65,8 +65,8 @@ final class Ticket {
     }
 
     /// Stores the replicas to which the current request is sent.
-    void goesTo(Target asked) {
-        target = asked;
+    void setTarget(Target current) {
+        target = current;
     }
 
     Target target() {
@@ -75,7 +75,7 @@ final class Ticket {
 
     /// Returns whether another node has forwarded the operation to this node.
     boolean isForwarded() {
-        return asker != null;
+        return forwarder != null;
     }
 
     long deadlineNanos() {
@@ -88,39 +88,39 @@ final class Ticket {
 
     /// Returns the scan and the key for which this request reads, or null if the request does not belong to a scan.
     @Nullable
-    Part part() {
-        return part;
+    ScanRead scanRead() {
+        return scanRead;
     }
 
     /// Returns whether the outcome has been delivered, or the scan that needed it has ended.
     boolean isOver() {
-        return answered || (part != null && part.page().isDone());
+        return answered || (scanRead != null && scanRead.scanMachine().isDone());
     }
 
     /// Returns whether there is time left to ask another node. A node that is asked after the deadline could execute
     /// an operation for which the client has stopped waiting.
-    boolean isWorthMore(Now now) {
-        return waitsMillis(now) > 0;
+    boolean hasTimeLeft(Now now) {
+        return remainingMillis(now) > 0;
     }
 
     /// Returns the milliseconds until the deadline, or 0 if the deadline has passed.
-    int waitsMillis(Now now) {
+    int remainingMillis(Now now) {
         return Math.clamp((deadlineNanos - now.nanos()) / NANOS_PER_MILLI, 0, Integer.MAX_VALUE);
     }
 
     /// Delivers the outcome to the scan, the client or the forwarding node.
     void answer(Outcome outcome, Outputs<Outcome> out) {
         answered = true;
-        if (part != null) {
-            part.page().read(part.key(), outcome, out);
+        if (scanRead != null) {
+            scanRead.scanMachine().onKeyRead(scanRead.key(), outcome, out);
             return;
         }
         trace.conclude();
-        if (asker == null) {
+        if (forwarder == null) {
             out.answer(number, outcome);
         } else {
             out.send(
-                    asker,
+                    forwarder,
                     new PeerMessage.Forwarded(
                             number, outcome, trace.path(), trace.isDetailed(), trace.answeredNanos()));
         }

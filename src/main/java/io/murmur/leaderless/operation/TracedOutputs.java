@@ -19,12 +19,12 @@ public final class TracedOutputs implements Outputs<Outcome> {
     private @Nullable OperationTrace trace;
 
     /// Sets the receiver of the outputs while the coordinator handles one input.
-    public void to(Outputs<Outcome> outputs) {
+    public void setSink(Outputs<Outcome> outputs) {
         sink = outputs;
     }
 
     /// Sets the trace in which the following outputs are recorded. Null means that they belong to no operation.
-    public void note(@Nullable OperationTrace next) {
+    public void setTrace(@Nullable OperationTrace next) {
         trace = next;
     }
 
@@ -37,11 +37,11 @@ public final class TracedOutputs implements Outputs<Outcome> {
 
     @Override
     public void send(NodeId receiver, Message message, int waitsMillis) {
-        OperationTrace noted = trace;
-        if (noted != null && message instanceof ReplicaRequest request) {
-            noted.ask(receiver, request.routing().correlation(), false);
-        } else if (noted != null && message instanceof PeerMessage.Forward forward) {
-            noted.ask(receiver, forward.correlation(), true);
+        OperationTrace current = trace;
+        if (current != null && message instanceof ReplicaRequest request) {
+            current.ask(receiver, request.routing().correlation(), false);
+        } else if (current != null && message instanceof PeerMessage.Forward forward) {
+            current.ask(receiver, forward.correlation(), true);
         }
         sink().send(receiver, message, waitsMillis);
     }

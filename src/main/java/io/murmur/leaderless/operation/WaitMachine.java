@@ -9,7 +9,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 
 /// Counts the replicas of a partition that have durably applied the given events. This implements `WAIT`.
@@ -25,24 +25,24 @@ final class WaitMachine implements RequestMachine {
 
     private final Ticket ticket;
     private final ClientOperation.Confirm wanted;
-    private final ReplicaRequest question;
+    private final ReplicaRequest request;
     private final Poll poll;
     private long endNanos;
 
     WaitMachine(Target target, Ticket ticket, ClientOperation.Confirm wanted, ReplicationLimits limits) {
         this.ticket = ticket;
         this.wanted = wanted;
-        this.question = new ReplicaRequest.ReadAfter(target.routing(0), ANY_KEY, 0, wanted.events());
+        this.request = new ReplicaRequest.ReadAfter(target.routing(0), ANY_KEY, 0, wanted.events());
         this.poll = new Poll(
                 target.replicas(),
                 Math.min(wanted.replicas(), target.replicas().size()),
-                new Patience(limits.tickMillis(), limits.resendMillis(), Integer.MAX_VALUE));
+                new RetryPolicy(limits.tickMillis(), limits.resendMillis(), Integer.MAX_VALUE));
     }
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
-        endNanos = now.nanosAfterMillis(Math.min(wanted.waitMillis(), ticket.waitsMillis(now)));
-        poll.ask(question, ticket.waitsMillis(now), now, out);
+        endNanos = now.nanosAfterMillis(Math.min(wanted.waitMillis(), ticket.remainingMillis(now)));
+        poll.ask(request, ticket.remainingMillis(now), now, out);
     }
 
     @Override
@@ -58,7 +58,7 @@ final class WaitMachine implements RequestMachine {
         if (now.hasReached(endNanos)) {
             end(now, out);
         } else if (poll.tick(now)) {
-            poll.ask(question, ticket.waitsMillis(now), now, out);
+            poll.ask(request, ticket.remainingMillis(now), now, out);
         }
     }
 

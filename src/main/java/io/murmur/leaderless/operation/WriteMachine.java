@@ -66,7 +66,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ## Failures
 ///
-/// A write that is refused before it has an event fails as "not executed", or is forwarded (see [#refusedHere]). A
+/// A write that is refused before it has an event fails as "not executed", or is forwarded (see [#localRefusal]). A
 /// write that may have been executed fails as "outcome unknown" when its deadline passes or fewer than W replicas are
 /// reachable. When the epoch of the partition changes, a write that has an event continues with that event
 /// ([#resume]). Any other write starts again.
@@ -91,62 +91,62 @@ final class WriteMachine implements RequestMachine {
     private final Safeguards safeguards;
     private final ObjectMerge merge;
 
-    private final WriteAnswer answer = new WriteAnswer();
+    private final WriteAnswer clientReply = new WriteAnswer();
     private Target target;
     private Level level;
     private WritePhase phase;
 
     /// The pending request to the local replica to create an event, or null once the replica has replied.
-    private ReplicaRequest.@Nullable CreateEvent creating;
+    private ReplicaRequest.@Nullable CreateEvent pendingCreate;
 
     /// The request to create an event that the local replica refused because of its epoch. [#resume] sends it again.
-    private ReplicaRequest.@Nullable CreateEvent outdated;
+    private ReplicaRequest.@Nullable CreateEvent staleEpochCreate;
 
     /// The replication of the latest event. The local replica may not have created that event yet.
     private Replication event;
     /// The merged state of the key that the replicas have reported in addition to the event.
     private StoredObject beyond = StoredObject.ABSENT;
     /// The kind of attempt under which the first event is created.
-    private Attempt first;
+    private Attempt firstAttempt;
     /// Whether the second event must revert the first, because the key has another type.
-    private boolean takesBack;
-    private boolean hasChecked;
-    private @Nullable Failure refusedHere;
+    private boolean mustRevert;
+    private boolean hasCheckedRefusal;
+    private @Nullable Failure localRefusal;
     /// The events of the partition that the write's session has seen. Empty without a session.
-    private VersionVector seen = VersionVector.EMPTY;
+    private VersionVector seenBySession = VersionVector.EMPTY;
     private long resendNanos;
-    private long patienceMillis;
-    private LongSupplier patienceOfWrites;
+    private long resendTimeoutMillis;
+    private LongSupplier resendTimeoutSource;
 
     WriteMachine(Target target, Ticket ticket, ClientOperation.Put put, Level level, CoordinatorSettings settings) {
         this.safeguards = settings.safeguards();
         this.limits = settings.limits();
-        this.patienceMillis = limits.resendMillis();
-        this.patienceOfWrites = limits::resendMillis;
+        this.resendTimeoutMillis = limits.resendMillis();
+        this.resendTimeoutSource = limits::resendMillis;
         this.level = level;
         this.target = target;
         this.ticket = ticket;
         this.put = put;
         this.merge = new ObjectMerge(safeguards);
 
-        this.first = ticket.isForwarded() && put.tries() == AttemptCount.FIRST ? Attempt.HANDED_OVER : Attempt.FIRST;
+        this.firstAttempt = ticket.isForwarded() && put.tries() == AttemptCount.FIRST ? Attempt.FORWARDED : Attempt.FIRST;
         this.event = new Replication(Replication.FIRST, target, needed());
         this.phase = event;
     }
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
-        if (seen.isEmpty()) {
+        if (seenBySession.isEmpty()) {
             execute(now, out);
         } else {
-            enter(new CatchUp(target, put.key(), seen, merge), now, out);
+            enter(new CatchUp(target, put.key(), seenBySession, merge), now, out);
         }
     }
 
     /// Starts the write itself: looks up an earlier attempt if the write may be a retry, and otherwise creates the
     /// event.
     private void execute(Now now, Outputs<Outcome> out) {
-        patienceMillis = patienceOfWrites.getAsLong();
+        resendTimeoutMillis = resendTimeoutSource.getAsLong();
         if (put.tries() == AttemptCount.AGAIN) {
             lookUp(now, out);
         } else {
@@ -155,7 +155,7 @@ final class WriteMachine implements RequestMachine {
     }
 
     private void lookUp(Now now, Outputs<Outcome> out) {
-        first = Attempt.FIRST;
+        firstAttempt = Attempt.FIRST;
         enter(new OperationLookup(target, put, level, safeguards), now, out);
     }
 
@@ -165,8 +165,8 @@ final class WriteMachine implements RequestMachine {
     }
 
     private void send(Now now, Outputs<Outcome> out) {
-        resendNanos = now.nanosAfterMillis(patienceMillis);
-        phase.send(ticket.waitsMillis(now), now, out);
+        resendNanos = now.nanosAfterMillis(resendTimeoutMillis);
+        phase.send(ticket.remainingMillis(now), now, out);
     }
 
     private void createFirst(Now now, Outputs<Outcome> out) {
@@ -178,10 +178,10 @@ final class WriteMachine implements RequestMachine {
         event = next;
         phase = next;
         boolean isFirst = next.number() == Replication.FIRST;
-        Attempt attempt = isFirst ? first : takesBack ? Attempt.TAKE_BACK : Attempt.SUPERSEDE;
+        Attempt attempt = isFirst ? firstAttempt : mustRevert ? Attempt.REVERT : Attempt.SUPERSEDE;
         var routing = target.routing(next.number());
-        creating = new ReplicaRequest.CreateEvent(routing, put.key(), mutation, past, put.operation(), attempt);
-        out.send(target.self(), creating, ticket.waitsMillis(now));
+        pendingCreate = new ReplicaRequest.CreateEvent(routing, put.key(), mutation, past, put.operation(), attempt);
+        out.send(target.self(), pendingCreate, ticket.remainingMillis(now));
     }
 
     /// Returns the number of replicas that must make an event durable. This is W, unless a test has switched the
@@ -192,8 +192,8 @@ final class WriteMachine implements RequestMachine {
 
     /// Returns false while this write waits for the local replica, which may have created an event in the old epoch.
     @Override
-    public boolean mayGoOnAnew() {
-        return creating == null;
+    public boolean maySwitchEpoch() {
+        return pendingCreate == null;
     }
 
     /// Returns whether this write has created an event, or has found the event of an earlier attempt.
@@ -205,9 +205,9 @@ final class WriteMachine implements RequestMachine {
     void resume(Target next, Level nextLevel, Now now, Outputs<Outcome> out) {
         target = next;
         level = nextLevel;
-        event = event.under(next, needed());
-        ReplicaRequest.CreateEvent refused = outdated;
-        outdated = null;
+        event = event.inNewEpoch(next, needed());
+        ReplicaRequest.CreateEvent refused = staleEpochCreate;
+        staleEpochCreate = null;
         if (refused != null) {
             create(event, refused.mutation(), refused.past(), now, out);
         } else {
@@ -217,14 +217,14 @@ final class WriteMachine implements RequestMachine {
 
     @Override
     public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (!target.isOf(reply.correlation(), phase.number())) {
+        if (!target.belongsToPhase(reply.correlation(), phase.number())) {
             return;
         }
-        ReplicaRequest.CreateEvent asked = creating;
-        creating = null;
+        ReplicaRequest.CreateEvent createRequest = pendingCreate;
+        pendingCreate = null;
         if (reply instanceof ReplicaReply.StaleEpoch) {
             // This node or the replica is about to learn the next epoch, so resend at the next tick.
-            outdated = asked == null ? outdated : asked;
+            staleEpochCreate = createRequest == null ? staleEpochCreate : createRequest;
             resendNanos = now.nanos();
             return;
         }
@@ -232,23 +232,23 @@ final class WriteMachine implements RequestMachine {
         boolean isRefused = refusal != null;
         switch (phase) {
             case CatchUp catchUp -> {
-                switch (catchUp.hear(from, reply, ticket.waitsMillis(now), out)) {
+                switch (catchUp.onReply(from, reply, ticket.remainingMillis(now), out)) {
                     case CAUGHT_UP -> execute(now, out);
                     case NEXT_ROUND -> send(now, out);
                     case REFUSED -> ticket.fail(failureOf(refusal), out);
                     case WAITING -> {}
                 }
             }
-            case OperationLookup _ when isRefused -> refuse(from, failureOf(refusal), out);
-            case OperationLookup lookup -> lookedUp(lookup, from, reply, now, out);
+            case OperationLookup _ when isRefused -> countRefusal(from, failureOf(refusal), out);
+            case OperationLookup lookup -> onLookupReply(lookup, from, reply, now, out);
             case Replication _ when isRefused -> refused(from, refusal, now, out);
-            case Replication _ -> replicated(from, reply, now, out);
+            case Replication _ -> onReplicationReply(from, reply, now, out);
             // The local replica has purged part of the object. It accepts the object after anti-entropy has found the
             // difference. Until then, the request is resent.
             case Learning _ when refusal == Refusal.SEEN_BEFORE -> {}
             case Learning _ when isRefused -> ticket.fail(Failure.UNKNOWN, out);
             case Learning _ -> createAgain(now, out);
-            case RefusalCheck check -> checked(check, from, reply, now, out);
+            case RefusalCheck check -> onRefusalCheckReply(check, from, reply, now, out);
             case Correction correction when isRefused -> ticket.fail(correction.refusal(), out);
             case Correction _ -> createFirst(now, out);
         }
@@ -260,13 +260,13 @@ final class WriteMachine implements RequestMachine {
 
     /// Handles a reply to the lookup. When the lookup is complete, replicates the result of the earlier attempt, or
     /// creates the first event if there was no such attempt.
-    private void lookedUp(OperationLookup lookup, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (!(reply instanceof ReplicaReply.Recalled recalled) || !lookup.hear(from, recalled)) {
+    private void onLookupReply(OperationLookup lookup, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+        if (!(reply instanceof ReplicaReply.Recalled recalled) || !lookup.onReply(from, recalled)) {
             return;
         }
         switch (lookup.memory()) {
             case SEEN -> {
-                answer.existed(lookup.object().isAliveAt(now.wallMillis()));
+                clientReply.existed(lookup.object().isAliveAt(now.wallMillis()));
                 event = new Replication(Replication.REMEMBERED, target, needed());
                 event.markRepeated();
                 ReplicaRequest.Merge whole = whole(lookup.object(), List.of());
@@ -299,17 +299,17 @@ final class WriteMachine implements RequestMachine {
 
     /// Handles a successful reply during replication: the local replica has created the event or remembers it from an
     /// earlier attempt, or a replica has stored it.
-    private void replicated(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+    private void onReplicationReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (reply instanceof ReplicaReply.EventCreated created) {
-            answer.created(created);
+            clientReply.created(created);
             replicate(whole(created.object(), created.applied()), created.before(), now, out);
         } else if (reply instanceof ReplicaReply.Repeated repeated) {
             event.markRepeated();
-            answer.existed(repeated.existed());
+            clientReply.existed(repeated.existed());
             replicate(whole(repeated.object(), List.of()), VersionVector.EMPTY, now, out);
-            count(from, StoredObject.ABSENT, now, out);
+            countAcknowledgement(from, StoredObject.ABSENT, now, out);
         } else if (reply instanceof ReplicaReply.Stored(_, var more)) {
-            count(from, more, now, out);
+            countAcknowledgement(from, more, now, out);
         }
     }
 
@@ -317,19 +317,19 @@ final class WriteMachine implements RequestMachine {
         if (event.resolveRefusal(refusal, from, out)) {
             return;
         }
-        if (refusal == Refusal.LOOKED_UP && first == Attempt.HANDED_OVER) {
+        if (refusal == Refusal.LOOKED_UP && firstAttempt == Attempt.FORWARDED) {
             lookUp(now, out);
         } else if (!event.isCreated() && from.equals(target.self())) {
-            refusedToCreate(failureOf(refusal), now, out);
+            onCreateRefused(failureOf(refusal), now, out);
         } else {
-            refuse(from, failureOf(refusal), out);
+            countRefusal(from, failureOf(refusal), out);
         }
     }
 
     /// Counts a replica's refusal, and fails the write if too few replicas remain. An overloaded replica does not
     /// count as refusing. It is asked again, like a replica that did not reply.
-    private void refuse(NodeId from, Failure failure, Outputs<Outcome> out) {
-        if (failure != Failure.OVERLOADED && event.refuse(from)) {
+    private void countRefusal(NodeId from, Failure failure, Outputs<Outcome> out) {
+        if (failure != Failure.OVERLOADED && event.recordRefused(from)) {
             ticket.fail(Failure.UNKNOWN, out);
         }
     }
@@ -338,30 +338,30 @@ final class WriteMachine implements RequestMachine {
     /// second round.
     ///
     /// @param more the state of the key that the replica holds in addition to the event
-    private void count(NodeId from, StoredObject more, Now now, Outputs<Outcome> out) {
-        if (!event.store(from)) {
+    private void countAcknowledgement(NodeId from, StoredObject more, Now now, Outputs<Outcome> out) {
+        if (!event.recordStored(from)) {
             return;
         }
         beyond = merge.merge(beyond, more);
         if (event.isStored() && put.mutation() instanceof TypeChange change) {
-            Effect.Seen known = new Effect.Seen(event.object(), beyond, event.applied());
-            settleTypeChange(new Effect(change, put.operation(), known, merge, now.wallMillis()), now, out);
+            Effect.Reported known = new Effect.Reported(event.object(), beyond, event.applied());
+            completeTypeChange(new Effect(change, put.operation(), known, merge, now.wallMillis()), now, out);
         } else if (event.isStored()) {
-            settleWholeKey(now, out);
+            completeWholeKeyWrite(now, out);
         }
     }
 
     /// Completes a `SET`, `DEL` or `EXPIRE` that W replicas have stored. Starts a second round instead if a write
     /// without a causal context must still supersede other values.
-    private void settleWholeKey(Now now, Outputs<Outcome> out) {
+    private void completeWholeKeyWrite(Now now, Outputs<Outcome> out) {
         PreviousAttempt earlier = event.isRepeated() ? new PreviousAttempt(put.operation(), event.object()) : null;
-        boolean others = beyond.isKnown() || (earlier != null && earlier.isOneOfSeveral());
+        boolean hasOtherSiblings = beyond.isKnown() || (earlier != null && earlier.hasSiblingsToSupersede());
         boolean supersedes = event.number() != Replication.SECOND
                 && put.past() == null
-                && others
+                && hasOtherSiblings
                 && safeguards.has(Safeguard.SUPERSEDE_ROUND);
         if (!supersedes) {
-            ticket.answer(answer.outcome(event.object().past()), out);
+            ticket.answer(clientReply.outcome(event.object().past()), out);
         } else if (earlier != null && !earlier.mayBeFinished()) {
             ticket.fail(Failure.UNKNOWN, out);
         } else {
@@ -371,15 +371,15 @@ final class WriteMachine implements RequestMachine {
 
     /// Completes a change of a counter, a collection or a HyperLogLog that W replicas have stored. Starts a second
     /// round instead if the change must be executed again or reverted.
-    private void settleTypeChange(Effect effect, Now now, Outputs<Outcome> out) {
+    private void completeTypeChange(Effect effect, Now now, Outputs<Outcome> out) {
         boolean isFirst = event.number() == Replication.FIRST;
-        answer.count(effect, level.conflict(), isFirst);
-        takesBack |=
-                isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.TAKE_BACK_WRONG_TYPE);
-        if (takesBack && event.number() == Replication.SECOND) {
+        clientReply.count(effect, level.conflict(), isFirst);
+        mustRevert |=
+                isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.UNDO_WRONG_TYPE);
+        if (mustRevert && event.number() == Replication.SECOND) {
             ticket.fail(Failure.WRONG_TYPE, out);
-        } else if (!takesBack && !mustLearn(effect)) {
-            ticket.answer(answer.outcome(effect.told()), out);
+        } else if (!mustRevert && !needsSecondRound(effect)) {
+            ticket.answer(clientReply.outcome(effect.pastForClient()), out);
         } else if (beyond.isKnown()) {
             enter(new Learning(target, put.key(), beyond), now, out);
         } else {
@@ -387,15 +387,15 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
-    private boolean mustLearn(Effect effect) {
+    private boolean needsSecondRound(Effect effect) {
         return event.number() != Replication.SECOND
-                && ((effect.isOver() && safeguards.has(Safeguard.ADD_TO_WHAT_LIVES))
-                        || (effect.isIncomplete() && safeguards.has(Safeguard.LEARN_OF_ELEMENTS)));
+                && ((effect.hasExpiredAtOnce() && safeguards.has(Safeguard.REDO_INCREMENT_OF_ENDED_KEY))
+                        || (effect.isIncomplete() && safeguards.has(Safeguard.REDO_STALE_ELEMENT_CHANGE)));
     }
 
     private void createAgain(Now now, Outputs<Outcome> out) {
         List<Dot> applied = event.applied();
-        Mutation again = applied.isEmpty() ? put.mutation() : put.mutation().anew(applied.getFirst());
+        Mutation again = applied.isEmpty() ? put.mutation() : put.mutation().forSecondRound(applied.getFirst());
         create(new Replication(Replication.SECOND, target, needed()), again, null, now, out);
     }
 
@@ -404,7 +404,7 @@ final class WriteMachine implements RequestMachine {
     /// If the reply depends on the order of writes, as for `DEL`, the local replica merges those values first. That
     /// replica counts the deleted values, and so reports each of them to only one delete.
     private void supersede(Now now, Outputs<Outcome> out) {
-        if (put.isAnsweredInTurn() && beyond.isAlive() && safeguards.has(Safeguard.ANSWER_IN_TURN)) {
+        if (put.replyDependsOnOrder() && beyond.isAlive() && safeguards.has(Safeguard.ORDER_AT_FIRST_REPLICA)) {
             out.send(target.self(), whole(beyond, List.of()));
         }
         StoredObject object = event.object();
@@ -424,29 +424,29 @@ final class WriteMachine implements RequestMachine {
 
     /// Handles the local replica's refusal to create an event. A refused second event leaves the outcome unknown,
     /// because the first event exists.
-    private void refusedToCreate(Failure failure, Now now, Outputs<Outcome> out) {
+    private void onCreateRefused(Failure failure, Now now, Outputs<Outcome> out) {
         if (event.number() != Replication.FIRST) {
             ticket.fail(Failure.UNKNOWN, out);
-        } else if (failure.isOfOneNode()) {
-            refusedHere = failure;
-        } else if (failure.isOfWhatIsShown() && !hasChecked && safeguards.has(Safeguard.SECOND_OPINION)) {
-            hasChecked = true;
-            int heard = Math.min(level.readQuorum(), level.writeQuorum());
-            enter(new RefusalCheck(target, put.key(), heard, failure, merge), now, out);
+        } else if (failure.isSpecificToNode()) {
+            localRefusal = failure;
+        } else if (failure.dependsOnKeyContents() && !hasCheckedRefusal && safeguards.has(Safeguard.CONFIRM_REJECTION)) {
+            hasCheckedRefusal = true;
+            int checkQuorum = Math.min(level.readQuorum(), level.writeQuorum());
+            enter(new RefusalCheck(target, put.key(), checkQuorum, failure, merge), now, out);
         } else {
             ticket.fail(failure, out);
         }
     }
 
-    private void checked(RefusalCheck check, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (!(reply instanceof ReplicaReply.Held(_, var held)) || !check.hear(from, held)) {
+    private void onRefusalCheckReply(RefusalCheck check, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+        if (!(reply instanceof ReplicaReply.Held(_, var held)) || !check.onReply(from, held)) {
             return;
         }
-        StoredObject news = check.news();
-        if (news == null) {
+        StoredObject missingState = check.missingState();
+        if (missingState == null) {
             ticket.fail(check.refusal(), out);
         } else {
-            enter(new Correction(target, put.key(), news, check.refusal()), now, out);
+            enter(new Correction(target, put.key(), missingState, check.refusal()), now, out);
         }
     }
 
@@ -454,22 +454,22 @@ final class WriteMachine implements RequestMachine {
     /// null. After such a refusal, this machine is done but has not replied to the client, so the coordinator can
     /// forward the write.
     @Nullable
-    Failure refusedHere() {
-        return refusedHere;
+    Failure localRefusal() {
+        return localRefusal;
     }
 
     /// Sets the session and the resend timeout of this write. Call this before [#begin].
     ///
     /// @param session the events of the partition that the write's session has seen
-    /// @param patience supplies the milliseconds to wait for a replica before the write is resent
-    void follow(VersionVector session, LongSupplier patience) {
-        seen = session;
-        patienceOfWrites = patience;
+    /// @param resendTimeout supplies the milliseconds to wait for a replica before the write is resent
+    void configure(VersionVector session, LongSupplier resendTimeout) {
+        seenBySession = session;
+        resendTimeoutSource = resendTimeout;
     }
 
     /// Returns the operation to forward, including its session if it has one.
     ClientOperation.OfKey operation() {
-        return seen.isEmpty() ? put : new ClientOperation.InSession(put, seen);
+        return seenBySession.isEmpty() ? put : new ClientOperation.InSession(put, seenBySession);
     }
 
     @Override
@@ -485,7 +485,7 @@ final class WriteMachine implements RequestMachine {
     }
 
     @Override
-    public boolean isInVain(Predicate<NodeId> isReachable) {
+    public boolean isQuorumUnreachable(Predicate<NodeId> isReachable) {
         return !(phase instanceof CatchUp) && !event.canBeStored(isReachable);
     }
 
@@ -497,6 +497,6 @@ final class WriteMachine implements RequestMachine {
 
     @Override
     public boolean isDone() {
-        return refusedHere != null || ticket.isOver();
+        return localRefusal != null || ticket.isOver();
     }
 }

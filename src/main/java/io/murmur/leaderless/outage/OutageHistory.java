@@ -16,14 +16,14 @@ public record OutageHistory(List<Outage> newestFirst) {
     public static final OutageHistory NONE = new OutageHistory(List.of());
 
     private static final int FORMAT = 1;
-    private static final int CUT_BYTES = 256;
+    private static final int OUTAGE_BYTES = 256;
 
     public OutageHistory {
         newestFirst = List.copyOf(newestFirst);
     }
 
     public byte[] encode() {
-        BytesWriter out = new BytesWriter(CUT_BYTES * (1 + newestFirst.size()));
+        BytesWriter out = new BytesWriter(OUTAGE_BYTES * (1 + newestFirst.size()));
         out.u8(FORMAT).varint(newestFirst.size());
         newestFirst.forEach(outage -> write(outage, out));
         return out.toByteArray();

@@ -32,11 +32,11 @@ public final class OutageLog {
     private static final int CONFLICT_BYTES_MAX = 16 << 10;
 
     private Map<NodeId, Set<Integer>> shared;
-    private final TreeMap<NodeId, Running> running = new TreeMap<>();
+    private final TreeMap<NodeId, OngoingOutage> running = new TreeMap<>();
     private final ArrayDeque<Outage> ended;
 
     /// An outage that has not ended.
-    private static final class Running {
+    private static final class OngoingOutage {
         private final NodeId peer;
         private final boolean sinceStart;
         private final long fromMillis;
@@ -51,7 +51,7 @@ public final class OutageLog {
         private long conflictCount;
         private int conflictBytes;
 
-        Running(NodeId peer, boolean sinceStart, long fromMillis, long writesBefore, Set<Integer> unsettled) {
+        OngoingOutage(NodeId peer, boolean sinceStart, long fromMillis, long writesBefore, Set<Integer> unsettled) {
             this.peer = peer;
             this.sinceStart = sinceStart;
             this.fromMillis = fromMillis;
@@ -98,7 +98,7 @@ public final class OutageLog {
         this.ended = new ArrayDeque<>(before.newestFirst());
         ended.removeIf(outage -> !shared.containsKey(outage.peer()));
         for (NodeId peer : this.shared.keySet()) {
-            running.put(peer, new Running(peer, true, nowMillis, 0, unsettled(peer)));
+            running.put(peer, new OngoingOutage(peer, true, nowMillis, 0, unsettled(peer)));
         }
     }
 
@@ -110,13 +110,13 @@ public final class OutageLog {
     public void follow(Map<NodeId, Set<Integer>> current, Set<NodeId> joined, long nowMillis) {
         shared = Collections.unmodifiableMap(new TreeMap<>(current));
         ended.removeIf(outage -> !current.containsKey(outage.peer()));
-        joined.forEach(peer -> running.put(peer, new Running(peer, true, nowMillis, 0, unsettled(peer))));
-        for (Running cut : List.copyOf(running.values())) {
-            cut.unsettled.retainAll(unsettled(cut.peer));
-            if (!current.containsKey(cut.peer)) {
-                running.remove(cut.peer);
-            } else if (cut.untilMillis != Outage.NOT_YET) {
-                settle(cut, nowMillis);
+        joined.forEach(peer -> running.put(peer, new OngoingOutage(peer, true, nowMillis, 0, unsettled(peer))));
+        for (OngoingOutage ongoing : List.copyOf(running.values())) {
+            ongoing.unsettled.retainAll(unsettled(ongoing.peer));
+            if (!current.containsKey(ongoing.peer)) {
+                running.remove(ongoing.peer);
+            } else if (ongoing.untilMillis != Outage.NOT_YET) {
+                settle(ongoing, nowMillis);
             }
         }
     }
@@ -130,39 +130,39 @@ public final class OutageLog {
     ///
     /// @param writes the number of writes that this node has coordinated since it started
     public void lost(NodeId peer, long nowMillis, long writes) {
-        Running cut = running.get(peer);
-        if (cut != null && cut.untilMillis == Outage.NOT_YET) {
+        OngoingOutage ongoing = running.get(peer);
+        if (ongoing != null && ongoing.untilMillis == Outage.NOT_YET) {
             return;
         }
-        if (cut != null && !cut.sinceStart) {
-            cut.untilMillis = Outage.NOT_YET;
-            cut.unsettled.addAll(unsettled(peer));
+        if (ongoing != null && !ongoing.sinceStart) {
+            ongoing.untilMillis = Outage.NOT_YET;
+            ongoing.unsettled.addAll(unsettled(peer));
             return;
         }
-        if (cut != null) {
-            end(cut);
+        if (ongoing != null) {
+            end(ongoing);
         }
-        running.put(peer, new Running(peer, false, nowMillis, writes, unsettled(peer)));
+        running.put(peer, new OngoingOutage(peer, false, nowMillis, writes, unsettled(peer)));
     }
 
     /// Records that `peer` is reachable. Does nothing if it already was.
     ///
     /// @param writes the number of writes that this node has coordinated since it started
     public void found(NodeId peer, long nowMillis, long writes) {
-        Running cut = running.get(peer);
-        if (cut != null && cut.untilMillis == Outage.NOT_YET) {
-            cut.untilMillis = nowMillis;
-            cut.writes = writes - cut.writesBefore;
-            settle(cut, nowMillis);
+        OngoingOutage ongoing = running.get(peer);
+        if (ongoing != null && ongoing.untilMillis == Outage.NOT_YET) {
+            ongoing.untilMillis = nowMillis;
+            ongoing.writes = writes - ongoing.writesBefore;
+            settle(ongoing, nowMillis);
         }
     }
 
     /// Records that objects from `peer` were stored on this node.
     public void fetched(NodeId peer, int objects, long bytes) {
-        Running cut = running.get(peer);
-        if (cut != null) {
-            cut.objects += objects;
-            cut.bytes += bytes;
+        OngoingOutage ongoing = running.get(peer);
+        if (ongoing != null) {
+            ongoing.objects += objects;
+            ongoing.bytes += bytes;
         }
     }
 
@@ -170,26 +170,26 @@ public final class OutageLog {
     ///
     /// @return whether this has healed an outage
     public boolean agreed(NodeId peer, Collection<Integer> partitions, long nowMillis) {
-        Running cut = running.get(peer);
-        if (cut == null || cut.untilMillis == Outage.NOT_YET) {
+        OngoingOutage ongoing = running.get(peer);
+        if (ongoing == null || ongoing.untilMillis == Outage.NOT_YET) {
             return false;
         }
-        cut.unsettled.removeAll(partitions);
-        return settle(cut, nowMillis);
+        ongoing.unsettled.removeAll(partitions);
+        return settle(ongoing, nowMillis);
     }
 
-    private boolean settle(Running cut, long nowMillis) {
-        if (!cut.unsettled.isEmpty()) {
+    private boolean settle(OngoingOutage ongoing, long nowMillis) {
+        if (!ongoing.unsettled.isEmpty()) {
             return false;
         }
-        cut.agreedMillis = nowMillis;
-        end(cut);
+        ongoing.agreedMillis = nowMillis;
+        end(ongoing);
         return true;
     }
 
-    private void end(Running cut) {
-        running.remove(cut.peer);
-        ended.addFirst(cut.outage(cut.writesBefore + cut.writes));
+    private void end(OngoingOutage ongoing) {
+        running.remove(ongoing.peer);
+        ended.addFirst(ongoing.outage(ongoing.writesBefore + ongoing.writes));
         while (ended.size() > KEPT_MAX) {
             ended.removeLast();
         }
@@ -202,19 +202,19 @@ public final class OutageLog {
     /// value, such as a hash field, also conflicts with another write of the same element.
     public void stored(RowChange row) {
         for (Sibling sibling : row.after().siblings()) {
-            Running cut = running.get(sibling.dot().actor().node());
-            if (cut != null && !row.before().holds(sibling.dot()) && hasRival(row, sibling)) {
-                cut.add(new ConflictingKey(row.partition(), row.key()));
+            OngoingOutage ongoing = running.get(sibling.dot().actor().node());
+            if (ongoing != null && !row.before().holds(sibling.dot()) && hasConflict(row, sibling)) {
+                ongoing.add(new ConflictingKey(row.partition(), row.key()));
             }
         }
     }
 
-    private static boolean hasRival(RowChange row, Sibling newcomer) {
+    private static boolean hasConflict(RowChange row, Sibling newcomer) {
         return row.after().siblings().stream()
-                .anyMatch(other -> row.before().holds(other.dot()) && areRivals(other, newcomer));
+                .anyMatch(other -> row.before().holds(other.dot()) && areInConflict(other, newcomer));
     }
 
-    private static boolean areRivals(Sibling one, Sibling other) {
+    private static boolean areInConflict(Sibling one, Sibling other) {
         if (one.isExpiry() || other.isExpiry() || !(one.isValue() || other.isValue())) {
             return false;
         }
@@ -235,9 +235,9 @@ public final class OutageLog {
     /// Returns all recorded outages.
     ///
     /// @param writes the number of writes that this node has coordinated since it started
-    public OutageHistory cuts(long writes) {
+    public OutageHistory history(long writes) {
         List<Outage> all = new ArrayList<>();
-        running.values().forEach(cut -> all.add(cut.outage(writes)));
+        running.values().forEach(ongoing -> all.add(ongoing.outage(writes)));
         all.sort((one, other) -> Long.compare(other.fromMillis(), one.fromMillis()));
         all.addAll(ended);
         return new OutageHistory(all);

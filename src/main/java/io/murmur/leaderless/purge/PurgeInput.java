@@ -10,10 +10,10 @@ import java.util.List;
 public sealed interface PurgeInput {
 
     /// A key contains only deletes at a replica of this node.
-    record Died(ReplicaNotice.KeyDied key) implements PurgeInput {}
+    record Died(ReplicaNotice.KeyDeleted key) implements PurgeInput {}
 
     /// A key at a replica of this node will expire.
-    record Ends(ReplicaNotice.KeyEnds key) implements PurgeInput {}
+    record Ends(ReplicaNotice.KeyWillExpire key) implements PurgeInput {}
 
     /// A deleted key cannot be purged yet, because a replica of this node lacks events of one of the key's writers.
     record Missed(ReplicaNotice.EventsMissed events) implements PurgeInput {}

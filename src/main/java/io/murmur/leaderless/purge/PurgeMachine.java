@@ -89,7 +89,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
                 }
             }
             case PurgeInput.Agreed(var peer, var agreed) ->
-                agreed.forEach(partition -> tombstonesOf(partition).ifPresent(dead -> dead.hasCaughtUp(peer)));
+                agreed.forEach(partition -> tombstonesOf(partition).ifPresent(dead -> dead.markCaughtUp(peer)));
             case PurgeInput.Listed(var reply) -> listed(reply, now);
             case PurgeInput.Ticked(var mayAct) -> {
                 if (mayAct) {
@@ -136,13 +136,13 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     private void beginWaves(Now now, Outputs<PurgeNotice> out) {
         for (var each : inTurn(wavesFrom)) {
             Tombstones dead = each.getValue();
-            int room = settings.roundsMax() - rounds.size();
-            if (room <= 0) {
+            int freeRounds = settings.roundsMax() - rounds.size();
+            if (freeRounds <= 0) {
                 wavesFrom = each.getKey();
                 return;
             }
             if (dead.size() > 0 && canBePurged(each.getKey(), dead, now)) {
-                dead.nextWave(room, now).forEach(key -> begin(key, now, out));
+                dead.nextWave(freeRounds, now).forEach(key -> begin(key, now, out));
             }
         }
     }
@@ -161,7 +161,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         boolean all = cluster.replicasOf(partition).move() == null;
         for (NodeId replica : cluster.replicasOf(partition).nodes()) {
             if (!cluster.isReachable(replica)) {
-                dead.isBehind(replica, now);
+                dead.markBehind(replica, now);
                 all = false;
             }
         }
@@ -209,7 +209,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         long incarnation = cluster.incarnationOf(actor.node());
         return cluster.isLost(actor.node())
                 || (incarnation != ClusterState.UNKNOWN && incarnation != actor.incarnation())
-                || !settings.safeguards().has(Safeguard.VOID_WHAT_HAS_ENDED);
+                || !settings.safeguards().has(Safeguard.VOID_NEEDS_ENDED_WRITER);
     }
 
     private void begin(
@@ -250,8 +250,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     private void ended(PurgeRound round, int partition, Now now, Outputs<PurgeNotice> out) {
         Tombstones dead = partitions.get(partition);
         if (dead != null) {
-            NodeId denier = round.denier();
-            dead.ended(round.isPurged(), cluster.self().equals(denier) ? null : denier, now);
+            NodeId dissenter = round.dissenter();
+            dead.ended(round.isPurged(), cluster.self().equals(dissenter) ? null : dissenter, now);
             out.publish(round.isPurged() ? new PurgeNotice.Purged(partition) : new PurgeNotice.Deferred(partition));
         }
     }

@@ -9,7 +9,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +25,10 @@ final class PurgeRound {
     static final int PHASES = 2;
 
     private enum Phase {
-        VOUCHING,
+        VOTING,
         PURGING,
         PURGED,
-        GIVEN_UP
+        FAILED
     }
 
     private final PurgeSubject subject;
@@ -37,8 +37,8 @@ final class PurgeRound {
     private final long correlation;
     private final boolean checksIncarnations;
     private Poll poll;
-    private Phase phase = Phase.VOUCHING;
-    private @Nullable NodeId denier;
+    private Phase phase = Phase.VOTING;
+    private @Nullable NodeId dissenter;
     private long incarnations;
 
     /// The parameters of a round.
@@ -52,12 +52,12 @@ final class PurgeRound {
         this.replicas = plan.replicas();
         this.settings = settings;
         this.correlation = correlation;
-        this.checksIncarnations = settings.safeguards().has(Safeguard.VOTES_OF_ONE_TIME);
+        this.checksIncarnations = settings.safeguards().has(Safeguard.VOTES_OF_SAME_INCARNATIONS);
         this.poll = pollOf(plan.voters(), plan.needed());
     }
 
     private Poll pollOf(List<NodeId> nodes, int needed) {
-        return new Poll(nodes, needed, Patience.steady(settings.answerMillis(), settings.asksMax()));
+        return new Poll(nodes, needed, RetryPolicy.fixedInterval(settings.answerMillis(), settings.asksMax()));
     }
 
     void send(Now now, Outputs<?> out) {
@@ -66,8 +66,8 @@ final class PurgeRound {
 
     private ReplicaRequest request() {
         Routing routing =
-                new Routing(correlation + (phase == Phase.VOUCHING ? 0 : 1), subject.partition(), replicas.epoch());
-        return phase == Phase.VOUCHING ? subject.question(routing) : subject.order(routing);
+                new Routing(correlation + (phase == Phase.VOTING ? 0 : 1), subject.partition(), replicas.epoch());
+        return phase == Phase.VOTING ? subject.voteRequest(routing) : subject.executeRequest(routing);
     }
 
     void on(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
@@ -75,7 +75,7 @@ final class PurgeRound {
             return;
         }
         switch (reply) {
-            case ReplicaReply.PurgeVoted voted when phase == Phase.VOUCHING -> voted(from, voted, now, out);
+            case ReplicaReply.PurgeVoted voted when phase == Phase.VOTING -> voted(from, voted, now, out);
             case ReplicaReply.Stored _
             when phase == Phase.PURGING -> {
                 poll.agree(from);
@@ -94,10 +94,10 @@ final class PurgeRound {
         incarnations = poll.agreed() == 0 ? voted.incarnations() : incarnations;
         boolean agree = incarnations == voted.incarnations() && incarnations != ClusterState.UNKNOWN;
         poll.agree(from);
-        if (!voted.holds()) {
+        if (!voted.agrees()) {
             deny(from);
         } else if (checksIncarnations && !agree) {
-            phase = Phase.GIVEN_UP;
+            phase = Phase.FAILED;
         } else if (poll.isEnough()) {
             phase = Phase.PURGING;
             poll = pollOf(replicas.nodes(), replicas.nodes().size());
@@ -106,15 +106,15 @@ final class PurgeRound {
     }
 
     private void deny(NodeId from) {
-        phase = Phase.GIVEN_UP;
-        denier = from;
+        phase = Phase.FAILED;
+        dissenter = from;
     }
 
     void tick(Now now, Outputs<?> out) {
         if (!isDone() && poll.tick(now)) {
             send(now, out);
         } else if (!isDone() && poll.isOver()) {
-            phase = Phase.GIVEN_UP;
+            phase = Phase.FAILED;
         }
     }
 
@@ -123,13 +123,13 @@ final class PurgeRound {
     }
 
     boolean isDone() {
-        return phase == Phase.PURGED || phase == Phase.GIVEN_UP;
+        return phase == Phase.PURGED || phase == Phase.FAILED;
     }
 
     /// Returns the node that voted no or rejected a request, or null if there is none.
     @Nullable
-    NodeId denier() {
-        return denier;
+    NodeId dissenter() {
+        return dissenter;
     }
 
     boolean isPurged() {

@@ -10,9 +10,9 @@ sealed interface PurgeSubject {
 
     int partition();
 
-    ReplicaRequest question(Routing routing);
+    ReplicaRequest voteRequest(Routing routing);
 
-    ReplicaRequest order(Routing routing);
+    ReplicaRequest executeRequest(Routing routing);
 
     /// Purges a deleted key.
     record DeadKey(ListedKey key) implements PurgeSubject {
@@ -22,12 +22,12 @@ sealed interface PurgeSubject {
         }
 
         @Override
-        public ReplicaRequest question(Routing routing) {
+        public ReplicaRequest voteRequest(Routing routing) {
             return new ReplicaRequest.PurgeVote(routing, key.key(), key.digest());
         }
 
         @Override
-        public ReplicaRequest order(Routing routing) {
+        public ReplicaRequest executeRequest(Routing routing) {
             return new ReplicaRequest.Purge(routing, key.key(), key.digest());
         }
     }
@@ -35,12 +35,12 @@ sealed interface PurgeSubject {
     /// Declares events void, because their writer creates no more events and no node has them.
     record LostEvents(int partition, ActorId actor, long from, long to) implements PurgeSubject {
         @Override
-        public ReplicaRequest question(Routing routing) {
+        public ReplicaRequest voteRequest(Routing routing) {
             return new ReplicaRequest.VoidVote(routing, actor, from, to);
         }
 
         @Override
-        public ReplicaRequest order(Routing routing) {
+        public ReplicaRequest executeRequest(Routing routing) {
             return new ReplicaRequest.FillVoid(routing, actor, from, to);
         }
     }

@@ -36,7 +36,7 @@ final class Tombstones {
     /// Whether any key of the current wave was purged.
     private boolean purgedAny;
     /// The replicas that voted against a key of the current wave.
-    private final TreeSet<NodeId> deniers = new TreeSet<>();
+    private final TreeSet<NodeId> dissenters = new TreeSet<>();
     /// Replicas that probably lack deletes.
     private final TreeSet<NodeId> behind = new TreeSet<>();
     private long trialNanos;
@@ -72,7 +72,7 @@ final class Tombstones {
 
     /// Returns the next keys to purge. The list is empty while other keys of this partition are being purged.
     List<ListedKey> nextWave(int max, Now now) {
-        if (waiting.isEmpty() || inFlight > 0 || !now.hasReached(waveNanos) || isHopeless(now)) {
+        if (waiting.isEmpty() || inFlight > 0 || !now.hasReached(waveNanos) || isWaitingForTrial(now)) {
             return List.of();
         }
         int size = behind.isEmpty() ? Math.min(max, settings.waveKeysMax()) : 1;
@@ -88,45 +88,45 @@ final class Tombstones {
 
     /// Records that the purge of a key has succeeded or failed.
     ///
-    /// @param denier another replica that does not have the delete, or null if there is none
-    void ended(boolean isPurged, @Nullable NodeId denier, Now now) {
+    /// @param dissenter another replica that does not have the delete, or null if there is none
+    void ended(boolean isPurged, @Nullable NodeId dissenter, Now now) {
         inFlight--;
         purgedAny |= isPurged;
         if (!isPurged) {
             scanIn(0, now);
         }
-        if (denier != null) {
-            deniers.add(denier);
+        if (dissenter != null) {
+            dissenters.add(dissenter);
         }
         if (inFlight == 0) {
-            judge(now);
+            endWave(now);
         }
     }
 
     /// Evaluates a finished wave. A replica that voted no counts as behind only if no key of the wave was purged,
     /// because a single key may just have been written again.
-    private void judge(Now now) {
+    private void endWave(Now now) {
         if (purgedAny) {
             behind.clear();
         } else {
-            deniers.forEach(replica -> isBehind(replica, now));
+            dissenters.forEach(replica -> markBehind(replica, now));
         }
         purgedAny = false;
-        deniers.clear();
+        dissenters.clear();
     }
 
     /// Marks a replica as behind, because it is unreachable or seems to lack deletes.
-    void isBehind(NodeId replica, Now now) {
+    void markBehind(NodeId replica, Now now) {
         behind.add(replica);
         trialNanos = now.nanosAfterMillis(settings.scanAgainMillis());
     }
 
     /// Records that `replica` holds the same data as this node.
-    void hasCaughtUp(NodeId replica) {
+    void markCaughtUp(NodeId replica) {
         behind.remove(replica);
     }
 
-    private boolean isHopeless(Now now) {
+    private boolean isWaitingForTrial(Now now) {
         return !behind.isEmpty() && !now.hasReached(trialNanos);
     }
 
@@ -145,8 +145,8 @@ final class Tombstones {
     }
 
     boolean isScanDue(Now now) {
-        boolean isOfUse = behind.isEmpty() || (waiting.isEmpty() && !isHopeless(now));
-        return now.hasReached(scanNanos) && !isFull() && isOfUse;
+        boolean isUseful = behind.isEmpty() || (waiting.isEmpty() && !isWaitingForTrial(now));
+        return now.hasReached(scanNanos) && !isFull() && isUseful;
     }
 
     /// Records the start of a scan.

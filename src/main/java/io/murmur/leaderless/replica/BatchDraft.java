@@ -104,7 +104,7 @@ final class BatchDraft {
 
     /// Records that a coordinator has looked up the operation here. This changes the lane's state directly, because
     /// lookups are not written to the journal.
-    void lookedUp(OperationId operation) {
+    void recordLookup(OperationId operation) {
         state.lookedUp().add(operation);
     }
 
@@ -139,17 +139,17 @@ final class BatchDraft {
 
     /// Notifies the node if the key can be purged, either now because it is deleted, or later when its values have
     /// expired.
-    void noteEnd(RowChange row, DigestChange digest) {
+    void notifyIfPurgeable(RowChange row, DigestChange digest) {
         long expiresAt = row.after().expiresAt();
         if (PurgeRule.isDeleted(row.after())) {
-            publishAfterDurable(new ReplicaNotice.KeyDied(row.partition(), row.key(), digest.after()));
+            publishAfterDurable(new ReplicaNotice.KeyDeleted(row.partition(), row.key(), digest.after()));
         } else if (row.after().isAlive() && expiresAt != Expiry.NEVER) {
-            publishAfterDurable(new ReplicaNotice.KeyEnds(row.partition(), expiresAt));
+            publishAfterDurable(new ReplicaNotice.KeyWillExpire(row.partition(), expiresAt));
         }
     }
 
     /// Records that the partition has a write that the coordinator does not send to the other replicas.
-    void noteUnpushed(int partition) {
+    void markUnpushed(int partition) {
         unpushed.add(partition);
     }
 
@@ -190,7 +190,7 @@ final class BatchDraft {
     }
 
     /// Discards all events and messages of this batch, and publishes only `notice`. The node must then stop.
-    void giveUp(ReplicaNotice notice) {
+    void abort(ReplicaNotice notice) {
         fatal = notice;
     }
 

@@ -21,19 +21,19 @@ final class CreateEventStep {
     private final BatchDraft draft;
     private final NamespaceSource namespaces;
     private final Terms.Rules rules;
-    private final DotAssignment naming;
+    private final DotAssignment dotAssignment;
 
     CreateEventStep(BatchDraft draft, NamespaceSource namespaces, Terms.Rules rules) {
         this.draft = draft;
         this.namespaces = namespaces;
         this.rules = rules;
-        this.naming = new DotAssignment(draft, namespaces);
+        this.dotAssignment = new DotAssignment(draft, namespaces);
     }
 
     void step(ReplicaDraft replica, Loaded loaded, ReplicaRequest.CreateEvent request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        CausalPast past = request.past() == null ? knownHere(current, request.mutation()) : request.past();
-        if (wasDoneBefore(replica, current, request)) {
+        CausalPast past = request.past() == null ? localPast(current, request.mutation()) : request.past();
+        if (isRetry(replica, current, request)) {
             draft.replyAfterDurable(
                     loaded.from(),
                     new ReplicaReply.Repeated(
@@ -55,8 +55,8 @@ final class CreateEventStep {
             draft.refuse(loaded, refusal);
             return;
         }
-        NewEvents events = naming.name(replica, request, mutation.events(request.attempt()), now);
-        naming.record(loaded, request, mutation.applyTo(current, events, terms), events, now);
+        NewEvents events = dotAssignment.assign(replica, request, mutation.events(request.attempt()), now);
+        dotAssignment.record(loaded, request, mutation.applyTo(current, events, terms), events, now);
     }
 
     /// Returns why the write must be refused regardless of the key's contents, or null if there is no such reason.
@@ -70,17 +70,17 @@ final class CreateEventStep {
     /// Returns the causal history of a write that came without one: all that this replica knows of the key. The
     /// totals of counters are included only for a write of the whole key, because only such a write replaces
     /// increments.
-    private static CausalPast knownHere(StoredObject current, Mutation mutation) {
+    private static CausalPast localPast(StoredObject current, Mutation mutation) {
         return mutation.isOfWholeKey() ? current.past() : CausalPast.of(current.context());
     }
 
-    private boolean wasDoneBefore(ReplicaDraft replica, StoredObject current, ReplicaRequest.CreateEvent request) {
+    private boolean isRetry(ReplicaDraft replica, StoredObject current, ReplicaRequest.CreateEvent request) {
         return request.attempt().isFirst() && replica.remembers(request.operation(), current);
     }
 
     private boolean mustBeLookedUp(ReplicaRequest.CreateEvent request) {
-        return request.attempt() == Attempt.HANDED_OVER
+        return request.attempt() == Attempt.FORWARDED
                 && draft.wasLookedUp(request.operation())
-                && rules.safeguards().has(Safeguard.HEED_LOOKING_UP);
+                && rules.safeguards().has(Safeguard.REFUSE_FORWARD_AFTER_LOOKUP);
     }
 }

@@ -33,28 +33,28 @@ final class DotAssignment {
     }
 
     /// Assigns the next `count` dots and one timestamp to the events of a write.
-    NewEvents name(ReplicaDraft replica, ReplicaRequest.CreateEvent request, int count, Now now) {
+    NewEvents assign(ReplicaDraft replica, ReplicaRequest.CreateEvent request, int count, Now now) {
         List<Dot> dots = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            dots.add(replica.create());
+            dots.add(replica.nextDot());
         }
         long time = HybridTime.next(replica.hybridTime(), now.ownMillis());
         replica.hybridTime(time);
-        replica.saw(request.operation());
+        replica.markSeen(request.operation());
         return new NewEvents(dots, time);
     }
 
     /// Adds the changed object to the batch, and replies to the coordinator.
     void record(Loaded loaded, ReplicaRequest.CreateEvent request, Changed changed, NewEvents events, Now now) {
         RowChange row = new RowChange(request.routing().partition(), request.key(), changed.before(), changed.after())
-                .by(Provenance.Way.WRITTEN, now);
+                .withProvenance(Provenance.Source.WRITTEN, now);
         List<Dot> applied = new ArrayList<>(events.dots());
-        applied.addAll(row.dotsGone());
+        applied.addAll(row.removedDots());
         Namespace namespace = namespaces.of(request.key());
-        draft.noteEnd(
+        draft.notifyIfPurgeable(
                 row, draft.change(row, applied, events.hybridTime(), List.of(request.operation()), namespace.synced()));
         if (!namespace.pushes(1)) {
-            draft.noteUnpushed(row.partition());
+            draft.markUnpushed(row.partition());
         }
         boolean existed = row.before().isAliveAt(now.wallMillis());
         reply(

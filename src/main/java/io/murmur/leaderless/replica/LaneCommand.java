@@ -16,52 +16,52 @@ public sealed interface LaneCommand {
     /// Asks the lane to decide all waiting requests as one batch.
     ///
     /// @param cluster the current state of the cluster
-    /// @param closed the conditions for which the node currently refuses requests. Each of them prevents new events.
+    /// @param refusals the conditions for which the node currently refuses requests. Each of them prevents new events.
     ///     [Refusal#DISK_FULL] also prevents all other changes. With [Refusal#BOOTSTRAPPING], merges are applied but
     ///     not acknowledged, and lookups of operations are refused
     /// @param corrections corrections of the Merkle trees, computed from the table and from the state before this
     ///     batch
-    /// @param takesRemovals whether a full disk still has enough space for changes that delete keys or elements
+    /// @param acceptsRemovals whether a full disk still has enough space for changes that delete keys or elements
     record Handle(
             ClusterState cluster,
             List<Loaded> batch,
-            Set<Refusal> closed,
+            Set<Refusal> refusals,
             List<ReplicaEvent.TreeCorrected> corrections,
-            boolean takesRemovals)
+            boolean acceptsRemovals)
             implements LaneCommand {
 
-        public Handle(ClusterState cluster, List<Loaded> batch, Set<Refusal> closed) {
-            this(cluster, batch, closed, List.of(), false);
+        public Handle(ClusterState cluster, List<Loaded> batch, Set<Refusal> refusals) {
+            this(cluster, batch, refusals, List.of(), false);
         }
 
         public Handle {
             batch = List.copyOf(batch);
             corrections = List.copyOf(corrections);
-            closed = Collections.unmodifiableSet(new TreeSet<>(closed));
+            refusals = Collections.unmodifiableSet(new TreeSet<>(refusals));
         }
 
-        boolean isClosedBy(Refusal reason) {
-            return closed.contains(reason);
+        boolean hasRefusal(Refusal reason) {
+            return refusals.contains(reason);
         }
 
         /// Returns why the replica may not create events, or null if it may. If there are several reasons, returns
         /// the first in the order of [Refusal].
         @Nullable
-        Refusal closedForCreating() {
-            return closed.isEmpty() ? null : Collections.min(closed);
+        Refusal refusalToCreate() {
+            return refusals.isEmpty() ? null : Collections.min(refusals);
         }
 
         /// Returns why the replica may not create an event for `write`, or null if it may. A full disk does not
-        /// prevent a removal while [#takesRemovals] is true.
+        /// prevent a removal while [#acceptsRemovals] is true.
         @Nullable
-        Refusal closedFor(Mutation write) {
-            if (takesRemovals && write.isRemoval() && !(write instanceof Mutation.Expire)) {
-                return closed.stream()
+        Refusal refusalFor(Mutation write) {
+            if (acceptsRemovals && write.isRemoval() && !(write instanceof Mutation.Expire)) {
+                return refusals.stream()
                         .filter(reason -> reason != Refusal.DISK_FULL)
                         .findFirst()
                         .orElse(null);
             }
-            return closedForCreating();
+            return refusalToCreate();
         }
     }
 

@@ -50,8 +50,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
     @Override
     public Decision<Recorded, ReplicaReply> decide(LaneState state, LaneCommand command, Now now) {
-        boolean mayNotAnswer = command instanceof LaneCommand.Handle asked && asked.isClosedBy(Refusal.BOOTSTRAPPING);
-        BatchDraft draft = new BatchDraft(state, limits, safeguards, !mayNotAnswer);
+        boolean isBootstrapping = command instanceof LaneCommand.Handle handleCommand && handleCommand.hasRefusal(Refusal.BOOTSTRAPPING);
+        BatchDraft draft = new BatchDraft(state, limits, safeguards, !isBootstrapping);
         switch (command) {
             case LaneCommand.Start start -> start(draft, state, start, now);
             case LaneCommand.Handle handle -> handle(draft, handle, now);
@@ -62,20 +62,20 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     /// Returns the reply with which this node refuses a read request, or null if the node may serve it. A replica or
     /// a joining node serves reads. In a namespace with sloppy quorums, a fallback node also serves reads of single
     /// keys.
-    public @Nullable ReplicaReply objectionTo(ReplicaRequest.Look request, ClusterState cluster) {
+    public @Nullable ReplicaReply refusalOfRead(ReplicaRequest.Query request, ClusterState cluster) {
         Routing routing = request.routing();
         int partition = routing.partition();
         if (isOfOtherEpoch(routing, cluster)) {
             return new ReplicaReply.StaleEpoch(routing.correlation(), partition, cluster.epochOf(partition));
         }
-        boolean mayShow = cluster.isReplica(partition)
+        boolean mayServe = cluster.isReplica(partition)
                 || cluster.isJoining(partition)
                 || switch (request) {
-                    case ReplicaRequest.Read(_, var key, _) -> standsIn(key, partition, cluster);
-                    case ReplicaRequest.ReadAfter(_, var key, _, _) -> standsIn(key, partition, cluster);
+                    case ReplicaRequest.Read(_, var key, _) -> mayBeFallback(key, partition, cluster);
+                    case ReplicaRequest.ReadAfter(_, var key, _, _) -> mayBeFallback(key, partition, cluster);
                     case ReplicaRequest.ListRows _, ReplicaRequest.Count _ -> false;
                 };
-        return mayShow ? null : new ReplicaReply.Refused(routing.correlation(), Refusal.NOT_AN_OWNER);
+        return mayServe ? null : new ReplicaReply.Refused(routing.correlation(), Refusal.NOT_AN_OWNER);
     }
 
     private boolean isOfOtherEpoch(Routing routing, ClusterState cluster) {
@@ -84,7 +84,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     }
 
     /// Returns whether this node may act as a fallback node for the key.
-    private boolean standsIn(Key key, int partition, ClusterState cluster) {
+    private boolean mayBeFallback(Key key, int partition, ClusterState cluster) {
         return namespaces.of(key).sloppy() && cluster.mayStandIn(partition);
     }
 
@@ -104,7 +104,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     && start.foreign().contains(replica.partition())) {
                 draft.record(new Recorded(new ReplicaEvent.ClockCleared(replica.partition()), null, true));
             }
-            if (!replica.hasBegun() && safeguards.has(Safeguard.FORGET_OWN_PAST)) {
+            if (!replica.hasBegun() && safeguards.has(Safeguard.FORGET_OWN_EARLIER_EVENTS)) {
                 var begun = new ReplicaEvent.IncarnationBegun(
                         replica.partition(), replica.self().incarnation(), forgottenUpTo);
                 draft.record(new Recorded(begun, null, true));
@@ -144,7 +144,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 draft.replyNow(
                         loaded.from(), new ReplicaReply.StaleEpoch(routing.correlation(), routing.partition(), epoch));
             } else if (replica == null
-                    || !isItsBusiness(loaded.request(), cluster)
+                    || !isAllowedForRole(loaded.request(), cluster)
                     || writesReservedKey(loaded.request())) {
                 draft.refuse(loaded, Refusal.NOT_AN_OWNER);
             } else if (refused != null) {
@@ -154,14 +154,14 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     case ReplicaRequest.CreateEvent request -> create.step(replica, loaded, request, now);
                     case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
                     case ReplicaRequest.Merge request -> merge.step(replica, loaded, request, isReplica, now);
-                    case ReplicaRequest.MergeChange request -> merge.change(replica, loaded, request, isReplica, now);
+                    case ReplicaRequest.MergeChange request -> merge.mergeDelta(replica, loaded, request, isReplica, now);
                     case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
                     case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
                     case ReplicaRequest.Joined _ -> joined(draft, loaded, now);
                     case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
                     case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
                     case ReplicaRequest.Purge request ->
-                        purge.purge(replica, loaded, request, handle.closedForCreating(), now);
+                        purge.purge(replica, loaded, request, handle.refusalToCreate(), now);
                     case ReplicaRequest.RemovePurged request -> purge.removePurged(loaded, request);
                     case ReplicaRequest.Release request -> purge.release(replica, loaded, request, now);
                 }
@@ -183,17 +183,17 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     /// - A joining node stores the data that it is sent, but creates no events.
     /// - A fallback node takes part in the operations of clients.
     /// - Any other node only hands off the rows that it still holds.
-    private boolean isItsBusiness(ReplicaRequest.Change request, ClusterState cluster) {
+    private boolean isAllowedForRole(ReplicaRequest.Change request, ClusterState cluster) {
         int partition = request.routing().partition();
         if (cluster.isReplica(partition)) {
             return !(request instanceof ReplicaRequest.Release);
         }
         boolean isJoining = cluster.isJoining(partition);
         return switch (request) {
-            case ReplicaRequest.CreateEvent create -> standsIn(create.key(), partition, cluster);
-            case ReplicaRequest.Recall recall -> isJoining || standsIn(recall.key(), partition, cluster);
-            case ReplicaRequest.Merge merge -> isJoining || standsIn(merge.key(), partition, cluster);
-            case ReplicaRequest.MergeChange change -> isJoining || standsIn(change.key(), partition, cluster);
+            case ReplicaRequest.CreateEvent create -> mayBeFallback(create.key(), partition, cluster);
+            case ReplicaRequest.Recall recall -> isJoining || mayBeFallback(recall.key(), partition, cluster);
+            case ReplicaRequest.Merge merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
+            case ReplicaRequest.MergeChange change -> isJoining || mayBeFallback(change.key(), partition, cluster);
             case ReplicaRequest.RemovePurged _ -> true;
             case ReplicaRequest.Release _, ReplicaRequest.VoidVote _ -> !isJoining;
             case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _ -> isJoining;
@@ -206,16 +206,16 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     /// because its replies could be wrong.
     private static @Nullable Refusal refusalOf(LaneCommand.Handle handle, ReplicaRequest.Change request) {
         return switch (request) {
-            case ReplicaRequest.CreateEvent create -> handle.closedFor(create.mutation());
+            case ReplicaRequest.CreateEvent create -> handle.refusalFor(create.mutation());
             case ReplicaRequest.Merge _, ReplicaRequest.MergeChange _, ReplicaRequest.Release _ -> null;
             case ReplicaRequest.FillVoid _,
                     ReplicaRequest.RemovePurged _,
                     ReplicaRequest.Restore _,
-                    ReplicaRequest.Joined _ -> handle.isClosedBy(Refusal.DISK_FULL) ? Refusal.DISK_FULL : null;
+                    ReplicaRequest.Joined _ -> handle.hasRefusal(Refusal.DISK_FULL) ? Refusal.DISK_FULL : null;
             case ReplicaRequest.Recall _,
                     ReplicaRequest.PurgeVote _,
                     ReplicaRequest.VoidVote _,
-                    ReplicaRequest.Purge _ -> handle.isClosedBy(Refusal.BOOTSTRAPPING) ? Refusal.BOOTSTRAPPING : null;
+                    ReplicaRequest.Purge _ -> handle.hasRefusal(Refusal.BOOTSTRAPPING) ? Refusal.BOOTSTRAPPING : null;
         };
     }
 
@@ -238,8 +238,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 : replica.state().operations().mayHaveForgotten(request.operation())
                         ? ReplicaReply.Memory.FORGOTTEN
                         : ReplicaReply.Memory.NEVER;
-        if (namespaces.of(request.key()).asksAllOfTries()) {
-            draft.lookedUp(request.operation());
+        if (namespaces.of(request.key()).checksAllReplicasOnRetry()) {
+            draft.recordLookup(request.operation());
         }
         draft.replyAfterDurable(
                 loaded.from(), new ReplicaReply.Recalled(request.routing().correlation(), memory, object));
@@ -253,8 +253,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private static void fillVoid(
             BatchDraft draft, ReplicaDraft replica, Loaded loaded, ReplicaRequest.FillVoid request) {
         Dot last = new Dot(request.actor(), request.to());
-        if (replica.isBehind(last)) {
-            draft.giveUp(new ReplicaNotice.RolledBack(replica.state().partition(), last));
+        if (replica.isUnknownOwnEvent(last)) {
+            draft.abort(new ReplicaNotice.RolledBack(replica.state().partition(), last));
             return;
         }
         var gap = new ReplicaEvent.GapVoided(

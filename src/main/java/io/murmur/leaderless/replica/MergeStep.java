@@ -36,14 +36,14 @@ import java.util.TreeSet;
 final class MergeStep {
 
     /// The number of dots up to which a linear search is used instead of a set.
-    private static final int FEW = 8;
+    private static final int LINEAR_SEARCH_MAX = 8;
 
     private final BatchDraft draft;
     private final NamespaceSource namespaces;
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
     private final boolean diskFull;
-    private final boolean takesRemovals;
+    private final boolean acceptsRemovals;
     private final ObjectMerge merge;
 
     MergeStep(
@@ -52,8 +52,8 @@ final class MergeStep {
             ReplicaLimits limits,
             Safeguards safeguards,
             LaneCommand.Handle batch) {
-        this.diskFull = batch.isClosedBy(Refusal.DISK_FULL);
-        this.takesRemovals = batch.takesRemovals();
+        this.diskFull = batch.hasRefusal(Refusal.DISK_FULL);
+        this.acceptsRemovals = batch.acceptsRemovals();
         this.draft = draft;
         this.namespaces = namespaces;
         this.limits = limits;
@@ -66,15 +66,15 @@ final class MergeStep {
     /// @param isReplica false on a fallback node. A fallback node accepts events again that it has dropped after a
     ///     handoff
     void step(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Merge request, boolean isReplica, Now now) {
-        boolean takesAgain = !isReplica && safeguards.has(Safeguard.STAND_IN_AGAIN);
-        step(replica, loaded, takesAgain ? request.askedAt(replica.purgeEpoch()) : request, now);
+        boolean acceptsDropped = !isReplica && safeguards.has(Safeguard.FALLBACK_ACCEPTS_AGAIN);
+        step(replica, loaded, acceptsDropped ? request.askedAt(replica.purgeEpoch()) : request, now);
     }
 
     /// Merges a delta with the same result as if the whole object had arrived. Refuses the delta if this replica
     /// lacks the state on which it is based.
-    void change(ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeChange request, boolean isReplica, Now now) {
+    void mergeDelta(ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeChange request, boolean isReplica, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        if (Changes.isEnough(request, current) || !safeguards.has(Safeguard.CHANGE_WHAT_IS_KNOWN)) {
+        if (Changes.isApplicable(request, current) || !safeguards.has(Safeguard.DELTA_NEEDS_BASE)) {
             step(replica, loaded, Changes.wholeFor(current, request), isReplica, now);
         } else {
             draft.refuse(loaded, Refusal.BEHIND);
@@ -85,7 +85,7 @@ final class MergeStep {
         if (isOldCopy(replica, dotsOf(request.object(), request.applied()))) {
             return;
         }
-        if (isDroppedAsRepetition(replica, request)) {
+        if (isDroppedAsDuplicate(replica, request)) {
             draft.replyStored(loaded, StoredObject.ABSENT);
             return;
         }
@@ -98,18 +98,18 @@ final class MergeStep {
         List<Dot> dots = dotsOf(request.object(), PurgeRule.appliedWithout(seen, request.applied()));
         StoredObject after = merge.merge(current, PurgeRule.without(seen, request.object()));
         RowChange row =
-                new RowChange(request.routing().partition(), request.key(), current, after).by(wayOf(request), now);
+                new RowChange(request.routing().partition(), request.key(), current, after).withProvenance(sourceOf(request), now);
         dots.removeIf(dot -> replica.state().clock().covers(dot));
         List<OperationId> operations = newOperations(replica, request.object(), row);
         boolean isIndexed = loaded.damage() == null || draft.hasChanged(request.key());
         if (!dots.isEmpty() || !operations.isEmpty() || !after.equals(current) || !isIndexed) {
-            if (diskFull && !(takesRemovals && addsNoValue(current, after))) {
+            if (diskFull && !(acceptsRemovals && addsNoValue(current, after))) {
                 draft.refuse(loaded, Refusal.DISK_FULL);
                 return;
             }
             DigestChange digest = DigestChange.between(isIndexed ? current : StoredObject.ABSENT, after);
             boolean isSameRow = digest.before() == digest.after() && after.equals(current);
-            record(replica, row, new News(dots, operations), new Effects(row.count(), digest, !isSameRow), now);
+            record(replica, row, new NewIds(dots, operations), new Effects(row.count(), digest, !isSameRow), now);
         }
         draft.replyStored(loaded, UnseenBySender.of(after, request.object(), request.applied()));
     }
@@ -136,29 +136,29 @@ final class MergeStep {
         }
         List<Dot> unknown = new ArrayList<>(damage.dots());
         unknown.removeIf(dot -> after.context().covers(dot));
-        if (!unknown.isEmpty() && !request.isAll() && safeguards.has(Safeguard.RESTORE_WHAT_LIVED)) {
+        if (!unknown.isEmpty() && !request.isAll() && safeguards.has(Safeguard.RESTORE_ALL_EVENTS)) {
             draft.refuse(loaded, Refusal.ROTTEN);
             return;
         }
         dots.removeIf(dot -> replica.state().clock().covers(dot));
         int partition = request.routing().partition();
         RowChange row = new RowChange(partition, request.key(), StoredObject.ABSENT, after, damage.dots(), null)
-                .by(Provenance.Way.RESTORED, now);
-        News news = new News(dots, newOperations(replica, after, row));
+                .withProvenance(Provenance.Source.RESTORED, now);
+        NewIds newIds = new NewIds(dots, newOperations(replica, after, row));
         CountChange count =
                 new CountChange(request.key().database(), (after.isAlive() ? 1 : 0) - (damage.isLiving() ? 1 : 0));
         long digest = after.isKnown() ? ObjectDigest.contentOf(after) : 0;
         DigestChange digestChange = new DigestChange(true, damage.digest(), digest);
-        record(replica, row, news, new Effects(count, digestChange, true), now);
+        record(replica, row, newIds, new Effects(count, digestChange, true), now);
         if (!unknown.isEmpty()) {
-            lose(partition, request.key(), unknown, now);
+            recordLostEvents(partition, request.key(), unknown, now);
         }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
     /// Records and reports that the damaged row held events that no other replica has.
-    private void lose(int partition, Key key, List<Dot> events, Now now) {
-        if (safeguards.has(Safeguard.FORGET_WITH_WHAT_IS_LOST)) {
+    private void recordLostEvents(int partition, Key key, List<Dot> events, Now now) {
+        if (safeguards.has(Safeguard.FORGET_OPERATIONS_AFTER_LOST_EVENT)) {
             long forgottenUpTo = OperationId.firstSequenceAt(now.ownMillis());
             draft.record(new Recorded(new ReplicaEvent.EventsLost(partition, forgottenUpTo), null, true));
         }
@@ -169,8 +169,8 @@ final class MergeStep {
     /// the node stops.
     private boolean isOldCopy(ReplicaDraft replica, List<Dot> dots) {
         for (Dot dot : dots) {
-            if (replica.isBehind(dot)) {
-                draft.giveUp(new ReplicaNotice.RolledBack(replica.state().partition(), dot));
+            if (replica.isUnknownOwnEvent(dot)) {
+                draft.abort(new ReplicaNotice.RolledBack(replica.state().partition(), dot));
                 return true;
             }
         }
@@ -179,11 +179,11 @@ final class MergeStep {
 
     /// Returns how the object has reached this replica. Only the node itself sets `askedAt`, on an object that it has
     /// fetched. Only the coordinator of a write lists applied events.
-    private static Provenance.Way wayOf(ReplicaRequest.Merge request) {
+    private static Provenance.Source sourceOf(ReplicaRequest.Merge request) {
         if (request.askedAt() != ReplicaRequest.Merge.UNASKED) {
-            return Provenance.Way.FETCHED;
+            return Provenance.Source.FETCHED;
         }
-        return request.applied().isEmpty() ? Provenance.Way.BROUGHT : Provenance.Way.SENT;
+        return request.applied().isEmpty() ? Provenance.Source.BROUGHT : Provenance.Source.SENT;
     }
 
     /// Returns the siblings in the request that this replica once held and has dropped. The list is empty if this
@@ -197,7 +197,7 @@ final class MergeStep {
     }
 
     /// Returns true only in tests that switch the safeguard off, to show that merges must not be deduplicated.
-    private boolean isDroppedAsRepetition(ReplicaDraft replica, ReplicaRequest.Merge request) {
+    private boolean isDroppedAsDuplicate(ReplicaDraft replica, ReplicaRequest.Merge request) {
         return !safeguards.has(Safeguard.MERGE_IGNORES_OPERATION_IDS)
                 && request.object().siblings().stream().anyMatch(sibling -> replica.hasSeen(sibling.operation()));
     }
@@ -205,7 +205,7 @@ final class MergeStep {
     /// Returns the dots that a message adds to the clock: the applied events, and the siblings of the object.
     private static List<Dot> dotsOf(StoredObject object, List<Dot> applied) {
         List<Dot> dots = new ArrayList<>(applied);
-        Collection<Dot> named = applied.size() > FEW ? new TreeSet<>(applied) : applied;
+        Collection<Dot> named = applied.size() > LINEAR_SEARCH_MAX ? new TreeSet<>(applied) : applied;
         for (Sibling sibling : object.siblings()) {
             if (!named.contains(sibling.dot())) {
                 dots.add(sibling.dot());
@@ -217,9 +217,9 @@ final class MergeStep {
     /// Returns the operation ids in the received object that this replica must add to its window. An operation counts
     /// even if its event was superseded here before it arrived. The sender takes the acknowledgement as a promise
     /// that this replica remembers the operation.
-    private static List<OperationId> newOperations(ReplicaDraft replica, StoredObject shown, RowChange row) {
+    private static List<OperationId> newOperations(ReplicaDraft replica, StoredObject received, RowChange row) {
         List<OperationId> operations = new ArrayList<>(1);
-        for (Sibling sibling : shown.siblings()) {
+        for (Sibling sibling : received.siblings()) {
             boolean known = row.before().holds(sibling.dot())
                     || (!row.after().holds(sibling.dot()) && replica.hasSeenOrForgotten(sibling.operation()));
             if (!known) {
@@ -230,7 +230,7 @@ final class MergeStep {
     }
 
     /// The dots and operation ids that are new to this replica.
-    private record News(List<Dot> dots, List<OperationId> operations) {}
+    private record NewIds(List<Dot> dots, List<OperationId> operations) {}
 
     /// The effects of a merge on the replica's metadata and rows.
     ///
@@ -240,23 +240,23 @@ final class MergeStep {
     ///     replaces them
     private record Effects(CountChange count, DigestChange digest, boolean writesRow) {}
 
-    private void record(ReplicaDraft replica, RowChange row, News news, Effects effects, Now now) {
+    private void record(ReplicaDraft replica, RowChange row, NewIds newIds, Effects effects, Now now) {
         long time = replica.hybridTime();
         for (Sibling sibling : row.after().siblings()) {
             if (!row.before().holds(sibling.dot())) {
                 time = HybridTime.observe(time, sibling.hybridTime(), now.ownMillis(), limits.clockGuardMillis());
             }
         }
-        news.operations().forEach(replica::saw);
+        newIds.operations().forEach(replica::markSeen);
         replica.hybridTime(time);
         DigestChange digest = effects.digest();
         var event = new ReplicaEvent.ObjectChanged(
-                row.partition(), row.key().hash(), news.dots(), time, news.operations(), effects.count(), digest);
+                row.partition(), row.key().hash(), newIds.dots(), time, newIds.operations(), effects.count(), digest);
         boolean writesRow = effects.writesRow();
         draft.record(new Recorded(
                 event, writesRow ? row : null, namespaces.of(row.key()).synced()));
         if (writesRow) {
-            draft.noteEnd(row, digest);
+            draft.notifyIfPurgeable(row, digest);
         }
     }
 }

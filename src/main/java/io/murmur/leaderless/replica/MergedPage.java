@@ -1,7 +1,7 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.leaderless.replica.message.ListedRow;
-import io.murmur.leaderless.replica.message.ListedRow.Shown;
+import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply.RowsListed;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
@@ -22,30 +22,30 @@ import org.jspecify.annotations.Nullable;
 ///   received.
 ///
 /// @param keys the keys that have a visible value or are uncertain, in order
-/// @param doubted the uncertain keys, in order
+/// @param uncertainKeys the uncertain keys, in order
 /// @param nextHash the hash at which the next page starts, unless this is the last page
-public record MergedPage(List<Key> keys, List<Key> doubted, long nextHash, boolean last) {
+public record MergedPage(List<Key> keys, List<Key> uncertainKeys, long nextHash, boolean last) {
 
     public MergedPage {
         keys = List.copyOf(keys);
-        doubted = List.copyOf(doubted);
+        uncertainKeys = List.copyOf(uncertainKeys);
     }
 
     /// Merges the pages of several replicas.
     ///
-    /// @param doubtedMax the number of uncertain keys after which the page ends. A page never ends between two keys
-    ///     with the same hash
-    public static MergedPage of(List<RowsListed> pages, int doubtedMax) {
+    /// @param uncertainKeysMax the number of uncertain keys after which the page ends. A page never ends between two
+    ///     keys with the same hash
+    public static MergedPage of(List<RowsListed> pages, int uncertainKeysMax) {
         RowsListed shortest = shortestOf(pages);
-        TreeMap<Key, Said> rows = new TreeMap<>();
+        TreeMap<Key, KeyReports> rows = new TreeMap<>();
         for (RowsListed page : pages) {
             for (ListedRow row : page.rows()) {
                 if (shortest == null || Long.compareUnsigned(row.key().hash(), shortest.nextHash()) < 0) {
-                    rows.computeIfAbsent(row.key(), _ -> new Said(row)).add(row);
+                    rows.computeIfAbsent(row.key(), _ -> new KeyReports(row)).add(row);
                 }
             }
         }
-        return judge(rows, pages.size(), doubtedMax, shortest);
+        return classify(rows, pages.size(), uncertainKeysMax, shortest);
     }
 
     /// Returns the page that ends first, or null if every page is the last page of its replica.
@@ -60,56 +60,56 @@ public record MergedPage(List<Key> keys, List<Key> doubted, long nextHash, boole
         return shortest;
     }
 
-    private static MergedPage judge(
-            TreeMap<Key, Said> rows, int replicas, int doubtedMax, @Nullable RowsListed shortest) {
+    private static MergedPage classify(
+            TreeMap<Key, KeyReports> rows, int replicas, int uncertainKeysMax, @Nullable RowsListed shortest) {
         List<Key> keys = new ArrayList<>();
-        List<Key> doubted = new ArrayList<>();
+        List<Key> uncertainKeys = new ArrayList<>();
         long hash = 0;
-        for (Map.Entry<Key, Said> row : rows.entrySet()) {
+        for (Map.Entry<Key, KeyReports> row : rows.entrySet()) {
             Key key = row.getKey();
-            if (doubted.size() >= doubtedMax && key.hash() != hash) {
-                return new MergedPage(keys, doubted, key.hash(), false);
+            if (uncertainKeys.size() >= uncertainKeysMax && key.hash() != hash) {
+                return new MergedPage(keys, uncertainKeys, key.hash(), false);
             }
             hash = key.hash();
-            boolean isDoubted = row.getValue().isDoubted(replicas);
-            if (isDoubted) {
-                doubted.add(key);
+            boolean isUncertain = row.getValue().isUncertain(replicas);
+            if (isUncertain) {
+                uncertainKeys.add(key);
             }
-            if (isDoubted || row.getValue().shows()) {
+            if (isUncertain || row.getValue().isVisible()) {
                 keys.add(key);
             }
         }
-        return new MergedPage(keys, doubted, shortest == null ? 0 : shortest.nextHash(), shortest == null);
+        return new MergedPage(keys, uncertainKeys, shortest == null ? 0 : shortest.nextHash(), shortest == null);
     }
 
     /// The combined reports of the replicas about one key. This class is mutable.
-    private static final class Said {
+    private static final class KeyReports {
 
         private final long content;
         private boolean differs;
-        private boolean shows;
+        private boolean isVisible;
         private boolean maySurvive;
         private int replicas;
 
-        Said(ListedRow first) {
+        KeyReports(ListedRow first) {
             this.content = first.content();
         }
 
         void add(ListedRow row) {
             replicas++;
             differs |= row.content() != content;
-            shows |= row.shown() == Shown.LIVING;
-            maySurvive |= row.shown() != Shown.NOTHING;
+            isVisible |= row.visibility() == Visibility.LIVING;
+            maySurvive |= row.visibility() != Visibility.NOTHING;
         }
 
-        boolean shows() {
-            return shows;
+        boolean isVisible() {
+            return isVisible;
         }
 
         /// Returns whether the key must be read. If the objects differ, even an expired value counts, because another
         /// replica may know of an extended expiry.
-        boolean isDoubted(int asked) {
-            return differs ? maySurvive : shows && replicas < asked;
+        boolean isUncertain(int asked) {
+            return differs ? maySurvive : isVisible && replicas < asked;
         }
     }
 }

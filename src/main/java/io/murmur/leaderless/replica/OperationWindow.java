@@ -21,10 +21,10 @@ public final class OperationWindow {
 
     /// The number of longs in an entry of the ring: the origin, the sequence number, and the position of the previous
     /// id with the same hash.
-    private static final int ENTRY = 3;
+    private static final int LONGS_PER_ENTRY = 3;
 
     /// The multiplier for Fibonacci hashing.
-    private static final int SCATTER = 0x9E3779B9;
+    private static final int HASH_MULTIPLIER = 0x9E3779B9;
 
     private final int capacity;
 
@@ -72,11 +72,11 @@ public final class OperationWindow {
     }
 
     private int hashOf(OperationId operation) {
-        return (operation.hashCode() * SCATTER) >>> Integer.numberOfLeadingZeros(newest.length - 1);
+        return (operation.hashCode() * HASH_MULTIPLIER) >>> Integer.numberOfLeadingZeros(newest.length - 1);
     }
 
     private int entryOf(long position) {
-        return ENTRY * (int) (position % capacity);
+        return LONGS_PER_ENTRY * (int) (position % capacity);
     }
 
     /// Returns whether `operation`, which is not in the window, may have been seen and evicted.
@@ -103,12 +103,12 @@ public final class OperationWindow {
             return;
         }
         if (ring.length == 0) {
-            ring = new long[ENTRY * capacity];
+            ring = new long[LONGS_PER_ENTRY * capacity];
             newest = new long[2 * Integer.highestOneBit(capacity)];
         }
         int at = entryOf(end);
         if (end - first == capacity) {
-            noteEvicted(ring[at], ring[at + 1]);
+            recordEvicted(ring[at], ring[at + 1]);
             first++;
         }
         int hash = hashOf(operation);
@@ -118,7 +118,7 @@ public final class OperationWindow {
         newest[hash] = end++;
     }
 
-    private void noteEvicted(long origin, long sequence) {
+    private void recordEvicted(long origin, long sequence) {
         int at = Arrays.binarySearch(origins, origin);
         if (at >= 0) {
             evicted[at] = later(evicted[at], sequence);
@@ -172,7 +172,7 @@ public final class OperationWindow {
         OperationWindow window = new OperationWindow(capacity);
         window.evictedOfAll = in.i64();
         for (int origins = in.count(ORIGINS_MAX); origins > 0; origins--) {
-            window.noteEvicted(in.i64(), in.i64());
+            window.recordEvicted(in.i64(), in.i64());
         }
         int size = in.count(in.remaining() / 16);
         for (int i = 0; i < size; i++) {

@@ -35,7 +35,7 @@ public final class PurgeRule {
     private PurgeRule() {}
 
     /// Returns whether `object` was deleted, or all its values have expired.
-    public static boolean isDead(StoredObject object, long wallMillis) {
+    public static boolean isDeletedOrExpired(StoredObject object, long wallMillis) {
         return object.isKnown() && !object.isAliveAt(wallMillis);
     }
 
@@ -45,8 +45,8 @@ public final class PurgeRule {
     }
 
     /// Returns whether a replica with this clock may vote to purge `object`.
-    public static boolean mayGo(StoredObject object, PartitionClock clock, long wallMillis) {
-        return isDead(object, wallMillis) && missed(object, clock).isEmpty();
+    public static boolean mayPurge(StoredObject object, PartitionClock clock, long wallMillis) {
+        return isDeletedOrExpired(object, wallMillis) && writersWithGaps(object, clock).isEmpty();
     }
 
     /// Returns the writers in the context of `object` for which the clock has a gap, up to their counter in that
@@ -54,21 +54,21 @@ public final class PurgeRule {
     ///
     /// The missing events may belong to other keys, but the replica cannot tell. The context names only a writer's
     /// last event of this key, and not the earlier ones.
-    public static List<ActorId> missed(StoredObject object, PartitionClock clock) {
+    public static List<ActorId> writersWithGaps(StoredObject object, PartitionClock clock) {
         VersionVector context = object.context();
-        List<ActorId> missed = new ArrayList<>(0);
+        List<ActorId> writersWithGaps = new ArrayList<>(0);
         for (int i = 0; i < context.size(); i++) {
             if (clock.appliedOf(context.actorAt(i)).contiguousTo() < context.counterAt(i)) {
-                missed.add(context.actorAt(i));
+                writersWithGaps.add(context.actorAt(i));
             }
         }
-        return missed;
+        return writersWithGaps;
     }
 
     /// Returns whether the clock contains none of the events of `actor` with the counters `from` to `to`.
     public static boolean hasNone(PartitionClock clock, ActorId actor, long from, long to) {
-        IntervalSet asked = IntervalSet.EMPTY.with(from, to);
-        return asked.minus(clock.appliedOf(actor)).equals(asked);
+        IntervalSet range = IntervalSet.EMPTY.with(from, to);
+        return range.minus(clock.appliedOf(actor)).equals(range);
     }
 
     /// Returns the siblings of `incoming` that the replica has *seen before*. Its clock covers them, but the context
@@ -90,7 +90,7 @@ public final class PurgeRule {
     public static boolean wouldComeBack(List<Sibling> seen, StoredObject object, long wallMillis) {
         boolean isAllSeen = seen.size() == object.siblings().size();
         return seen.stream()
-                .anyMatch(sibling -> sibling.isValue() && (!isAllSeen || object.endOf(sibling) > wallMillis));
+                .anyMatch(sibling -> sibling.isValue() && (!isAllSeen || object.expiryTimeOf(sibling) > wallMillis));
     }
 
     /// Returns the applied dots of a message that the replica may add to its clock. There are none if some siblings
@@ -109,8 +109,8 @@ public final class PurgeRule {
         if (seen.isEmpty()) {
             return object;
         }
-        List<Sibling> left = new ArrayList<>(object.siblings());
-        left.removeAll(seen);
-        return left.isEmpty() ? StoredObject.ABSENT : object.only(left);
+        List<Sibling> remaining = new ArrayList<>(object.siblings());
+        remaining.removeAll(seen);
+        return remaining.isEmpty() ? StoredObject.ABSENT : object.only(remaining);
     }
 }

@@ -55,27 +55,27 @@ final class PurgeStep {
     /// Votes on the purge of a key. If the namespace does not sync its writes, a vote in favour forces a sync first.
     void vote(ReplicaDraft replica, Loaded loaded, ReplicaRequest.PurgeVote request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        boolean holds = isThat(current, request.digest()) && mayGo(current, replica, now);
-        boolean needsSync = !namespaces.of(request.key()).synced() && safeguards.has(Safeguard.VOUCH_IS_SYNCED);
-        if (holds && needsSync) {
+        boolean agrees = hasDigest(current, request.digest()) && mayPurge(current, replica, now);
+        boolean needsSync = !namespaces.of(request.key()).synced() && safeguards.has(Safeguard.PURGE_VOTE_IS_SYNCED);
+        if (agrees && needsSync) {
             draft.record(new Recorded(new ReplicaEvent.Voted(request.routing().partition()), null, true));
         }
         draft.replyAfterDurable(
                 loaded.from(),
                 new ReplicaReply.PurgeVoted(
                         request.routing().correlation(),
-                        holds,
+                        agrees,
                         cluster.incarnationsOf(request.routing().partition())));
-        if (!holds && isThat(current, request.digest()) && PurgeRule.isDead(current, now.wallMillis())) {
-            noteMissed(replica, current);
+        if (!agrees && hasDigest(current, request.digest()) && PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
+            reportMissingEvents(replica, current);
         }
     }
 
     /// Reports the missing events that block the purge. If their writer no longer exists, it is possible that no node
     /// has them. The purge then waits until they are declared void.
-    private void noteMissed(ReplicaDraft replica, StoredObject current) {
+    private void reportMissingEvents(ReplicaDraft replica, StoredObject current) {
         PartitionClock clock = replica.state().clock();
-        for (ActorId actor : PurgeRule.missed(current, clock)) {
+        for (ActorId actor : PurgeRule.writersWithGaps(current, clock)) {
             draft.publishAfterDurable(
                     new ReplicaNotice.EventsMissed(replica.state().partition(), actor, clock.missingOf(actor)));
         }
@@ -88,23 +88,23 @@ final class PurgeStep {
     /// data directory may still contain them. A node that is not a replica has none of these events if it holds no
     /// rows for the replicas.
     void voteVoid(ReplicaDraft replica, Loaded loaded, ReplicaRequest.VoidVote request, boolean isReplica) {
-        boolean hasEnded = !request.actor().equals(replica.self()) || !safeguards.has(Safeguard.VOID_WHAT_HAS_ENDED);
+        boolean hasEnded = !request.actor().equals(replica.self()) || !safeguards.has(Safeguard.VOID_NEEDS_ENDED_WRITER);
         boolean isNowhere =
                 (loaded.damage() == null && (isReplica || replica.state().tree().root() == 0))
-                        || !safeguards.has(Safeguard.VOID_WHAT_IS_NOWHERE);
+                        || !safeguards.has(Safeguard.VOID_NEEDS_NO_COPIES);
         boolean hasNone = PurgeRule.hasNone(draft.clockOf(replica), request.actor(), request.from(), request.to());
-        boolean holds = hasEnded && isNowhere && (!isReplica || hasNone);
+        boolean agrees = hasEnded && isNowhere && (!isReplica || hasNone);
         int partition = request.routing().partition();
         draft.replyAfterDurable(
                 loaded.from(),
-                new ReplicaReply.PurgeVoted(request.routing().correlation(), holds, cluster.incarnationsOf(partition)));
+                new ReplicaReply.PurgeVoted(request.routing().correlation(), agrees, cluster.incarnationsOf(partition)));
     }
 
-    private boolean mayGo(StoredObject current, ReplicaDraft replica, Now now) {
+    private boolean mayPurge(StoredObject current, ReplicaDraft replica, Now now) {
         PartitionClock clock = replica.state().clock();
-        boolean isKnown = safeguards.has(Safeguard.VOUCH_WITHOUT_GAPS)
-                ? PurgeRule.mayGo(current, clock, now.wallMillis())
-                : PurgeRule.isDead(current, now.wallMillis());
+        boolean isKnown = safeguards.has(Safeguard.PURGE_VOTE_WITHOUT_GAPS)
+                ? PurgeRule.mayPurge(current, clock, now.wallMillis())
+                : PurgeRule.isDeletedOrExpired(current, now.wallMillis());
         return isKnown && timeAfter(current, replica, now) >= latest(current);
     }
 
@@ -119,7 +119,7 @@ final class PurgeStep {
         return object.siblings().stream().mapToLong(Sibling::hybridTime).max().orElse(0);
     }
 
-    private static boolean isThat(StoredObject current, long digest) {
+    private static boolean hasDigest(StoredObject current, long digest) {
         return current.isKnown() && ObjectDigest.contentOf(current) == digest;
     }
 
@@ -130,33 +130,33 @@ final class PurgeStep {
     /// expiry but not the value. So the replica that starts the purge first replaces both with a delete, and the
     /// replicas then vote on that delete.
     ///
-    /// @param closedForCreating why this node may not create events at the moment, or null if it may
+    /// @param refusalToCreate why this node may not create events at the moment, or null if it may
     void purge(
             ReplicaDraft replica,
             Loaded loaded,
             ReplicaRequest.Purge request,
-            @Nullable Refusal closedForCreating,
+            @Nullable Refusal refusalToCreate,
             Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        boolean mayGo = isThat(current, request.digest()) && mayGo(current, replica, now);
-        boolean isDeletedFirst = isEndedFromBeside(current) && safeguards.has(Safeguard.DELETE_WHAT_HAS_ENDED);
-        boolean isMine = loaded.from().equals(replica.self().node());
-        if (mayGo && isDeletedFirst && isMine && closedForCreating != null) {
-            draft.refuse(loaded, closedForCreating);
+        boolean mayPurge = hasDigest(current, request.digest()) && mayPurge(current, replica, now);
+        boolean isDeletedFirst = hasSeparateExpiry(current) && safeguards.has(Safeguard.DELETE_BEFORE_PURGE);
+        boolean isInitiator = loaded.from().equals(replica.self().node());
+        if (mayPurge && isDeletedFirst && isInitiator && refusalToCreate != null) {
+            draft.refuse(loaded, refusalToCreate);
             return;
         }
-        if (mayGo && !isDeletedFirst) {
+        if (mayPurge && !isDeletedFirst) {
             purge(replica, request, current, now);
-        } else if (mayGo && isMine) {
+        } else if (mayPurge && isInitiator) {
             delete(replica, request.key(), current, now);
         }
-        if (mayGo && isMine && current.isAlive()) {
+        if (mayPurge && isInitiator && current.isAlive()) {
             draft.publishAfterDurable(new ReplicaNotice.KeyExpired(request.key()));
         }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
-    private static boolean isEndedFromBeside(StoredObject object) {
+    private static boolean hasSeparateExpiry(StoredObject object) {
         return object.isAlive() && object.siblings().stream().anyMatch(Sibling::isExpiry);
     }
 
@@ -164,19 +164,19 @@ final class PurgeStep {
     /// siblings that it replaces. No client asked for it, so under last-writer-wins it must not hide a concurrent
     /// write that this replica does not know.
     private void delete(ReplicaDraft replica, Key key, StoredObject current, Now now) {
-        Dot dot = replica.create();
+        Dot dot = replica.nextDot();
         replica.hybridTime(timeAfter(current, replica, now));
         // No client has this operation id. It is unique because the dot is unique.
         long sequence = OperationId.firstSequenceAt(now.ownMillis()) | (dot.counter() & SEQUENCE_MASK);
         OperationId operation = new OperationId(dot.actor().incarnation(), sequence);
-        replica.saw(operation);
+        replica.markSeen(operation);
         StoredObject after = new ObjectMerge(safeguards)
                 .write(current, current.past(), new Sibling(dot, latest(current), operation, null));
         List<Dot> applied = new ArrayList<>(List.of(dot));
         current.siblings().forEach(sibling -> applied.add(sibling.dot()));
         RowChange row = new RowChange(replica.state().partition(), key, current, after);
         boolean synced = namespaces.of(key).synced();
-        draft.noteEnd(row, draft.change(row, applied, replica.hybridTime(), List.of(operation), synced));
+        draft.notifyIfPurgeable(row, draft.change(row, applied, replica.hybridTime(), List.of(operation), synced));
     }
 
     private void purge(ReplicaDraft replica, ReplicaRequest.Purge request, StoredObject current, Now now) {
@@ -193,7 +193,7 @@ final class PurgeStep {
     /// Drops a key that this node has handed off to the replicas, unless its object has changed in the meantime.
     void release(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Release request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        if (isThat(current, request.digest())) {
+        if (hasDigest(current, request.digest())) {
             var purge = new ReplicaRequest.Purge(request.routing(), request.key(), request.digest());
             purge(replica, purge, current, now);
         }
@@ -203,10 +203,10 @@ final class PurgeStep {
     /// Removes the given events from a key. The other siblings stay, and the context remains valid.
     void removePurged(Loaded loaded, ReplicaRequest.RemovePurged request) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        List<Sibling> left = new ArrayList<>(current.siblings());
-        left.removeIf(sibling -> request.dots().contains(sibling.dot()));
-        if (left.size() < current.siblings().size()) {
-            StoredObject after = left.isEmpty() ? StoredObject.ABSENT : current.only(left);
+        List<Sibling> remaining = new ArrayList<>(current.siblings());
+        remaining.removeIf(sibling -> request.dots().contains(sibling.dot()));
+        if (remaining.size() < current.siblings().size()) {
+            StoredObject after = remaining.isEmpty() ? StoredObject.ABSENT : current.only(remaining);
             int partition = request.routing().partition();
             RowChange row = new RowChange(partition, request.key(), current, after);
             draft.change(

@@ -17,9 +17,9 @@ final class ReplicaDraft {
 
     private final ReplicaState state;
     private final ReplicaLimits limits;
-    private final boolean leases;
-    private final boolean remembering;
-    private final boolean noticing;
+    private final boolean usesLeases;
+    private final boolean remembersOperations;
+    private final boolean detectsOldCopy;
     private final LookupTable<OperationId, Boolean> operations = new LookupTable<>();
     private long lastCounter;
     private long hybridTime;
@@ -29,9 +29,9 @@ final class ReplicaDraft {
     ReplicaDraft(ReplicaState state, ReplicaLimits limits, Safeguards safeguards) {
         this.state = state;
         this.limits = limits;
-        this.leases = safeguards.has(Safeguard.COUNTER_LEASE);
-        this.remembering = safeguards.has(Safeguard.REMEMBER_OPERATIONS);
-        this.noticing = safeguards.has(Safeguard.STOP_WHEN_PUT_BACK);
+        this.usesLeases = safeguards.has(Safeguard.COUNTER_LEASE);
+        this.remembersOperations = safeguards.has(Safeguard.REMEMBER_OPERATIONS);
+        this.detectsOldCopy = safeguards.has(Safeguard.STOP_ON_OLD_COPY);
         this.lastCounter = state.lastCounter();
         this.hybridTime = state.hybridTime();
     }
@@ -45,7 +45,7 @@ final class ReplicaDraft {
     }
 
     /// Returns the dot for the next event of this replica.
-    Dot create() {
+    Dot nextDot() {
         created = true;
         return new Dot(state.self(), ++lastCounter);
     }
@@ -59,7 +59,7 @@ final class ReplicaDraft {
     /// twice.
     ReplicaEvent.@Nullable LeaseExtended leaseExtension() {
         boolean low = state.leaseCeiling() - lastCounter < limits.leaseSize() / 2;
-        return leases && created && low
+        return usesLeases && created && low
                 ? new ReplicaEvent.LeaseExtended(state.partition(), lastCounter + limits.leaseSize())
                 : null;
     }
@@ -99,10 +99,10 @@ final class ReplicaDraft {
         for (Sibling sibling : current.siblings()) {
             isKnown |= sibling.operation().equals(operation);
         }
-        return remembering && isKnown;
+        return remembersOperations && isKnown;
     }
 
-    void saw(OperationId operation) {
+    void markSeen(OperationId operation) {
         operations.put(operation, Boolean.TRUE);
     }
 
@@ -111,7 +111,7 @@ final class ReplicaDraft {
     /// Such a dot proves that this data directory is an old copy. An event is durable here before it is sent, and
     /// after a crash the replica skips all counters that it may have used. A dot in a causal context is no such
     /// proof, because clients supply those contexts.
-    boolean isBehind(Dot dot) {
-        return noticing && dot.counter() > state.lastCounter() && dot.actor().equals(state.self());
+    boolean isUnknownOwnEvent(Dot dot) {
+        return detectsOldCopy && dot.counter() > state.lastCounter() && dot.actor().equals(state.self());
     }
 }

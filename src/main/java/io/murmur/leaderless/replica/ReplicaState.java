@@ -31,7 +31,7 @@ public final class ReplicaState {
     private long clockDigest;
     private boolean clockDigestIsFresh;
     private boolean hasBegun;
-    private long begunAs;
+    private long journaledIncarnation;
     private long lastCounter;
     private long leaseCeiling;
     private long hybridTime;
@@ -61,7 +61,7 @@ public final class ReplicaState {
             case ReplicaEvent.LeaseExtended(_, var ceiling) -> leaseCeiling = Math.max(leaseCeiling, ceiling);
             case ReplicaEvent.GapVoided(_, var actor, var from, var to) -> {
                 clock.addRange(actor, from, to);
-                passed(actor, to);
+                advanceLastCounter(actor, to);
             }
             case ReplicaEvent.TreeCorrected(_, var segment, var correction) -> tree.correct(segment, correction);
             case ReplicaEvent.Voted _ -> {}
@@ -79,7 +79,7 @@ public final class ReplicaState {
 
     private void begin(long incarnation) {
         hasBegun = true;
-        begunAs = incarnation;
+        journaledIncarnation = incarnation;
         clock.forgetOthersOf(new ActorId(self.node(), incarnation));
         if (incarnation == self.incarnation()) {
             lastCounter = clock.appliedOf(self).max();
@@ -89,13 +89,13 @@ public final class ReplicaState {
 
     /// Returns whether the journal has recorded that this replica writes under its current incarnation.
     boolean hasBegun() {
-        return hasBegun && begunAs == self.incarnation();
+        return hasBegun && journaledIncarnation == self.incarnation();
     }
 
     private void evolveChanged(ReplicaEvent.ObjectChanged changed) {
         for (Dot dot : changed.applied()) {
             clock.add(dot);
-            passed(dot.actor(), dot.counter());
+            advanceLastCounter(dot.actor(), dot.counter());
         }
         for (OperationId operation : changed.operations()) {
             operations.add(operation);
@@ -114,7 +114,7 @@ public final class ReplicaState {
         livingKeys[change.database()] += change.delta();
     }
 
-    private void passed(ActorId actor, long counter) {
+    private void advanceLastCounter(ActorId actor, long counter) {
         if (actor.equals(self)) {
             lastCounter = Math.max(lastCounter, counter);
         }
@@ -199,7 +199,7 @@ public final class ReplicaState {
         out.i64(hybridTime).varint(livingKeys[0]).varint(purgeEpoch);
         clock.writeTo(out);
         operations.writeTo(out);
-        out.u8(hasBegun ? 1 : 0).i64(begunAs);
+        out.u8(hasBegun ? 1 : 0).i64(journaledIncarnation);
         out.u8(treeIsWhole ? 1 : 0);
         if (treeIsWhole) {
             tree.writeTo(out);
@@ -242,7 +242,7 @@ public final class ReplicaState {
             state.leaseCeiling = leaseCeiling;
         }
         state.hasBegun = withTree && readFlag(in);
-        state.begunAs = withTree ? in.i64() : 0;
+        state.journaledIncarnation = withTree ? in.i64() : 0;
         state.treeIsWhole = withTree && readFlag(in);
         if (state.treeIsWhole) {
             state.tree = MerkleTree.readFrom(in);

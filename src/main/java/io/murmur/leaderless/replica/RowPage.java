@@ -2,7 +2,7 @@ package io.murmur.leaderless.replica;
 
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.message.ListedRow;
-import io.murmur.leaderless.replica.message.ListedRow.Shown;
+import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.machine.Key;
@@ -21,60 +21,60 @@ public final class RowPage {
     private static final int ROWS_PER_LIVING_MAX = 16;
 
     /// The maximum number of rows of other databases that one page skips.
-    private static final int PASSED_MAX = 10_000;
+    private static final int SKIPPED_ROWS_MAX = 10_000;
 
-    private final ReplicaRequest.ListRows asked;
+    private final ReplicaRequest.ListRows request;
     private final List<ListedRow> rows = new ArrayList<>();
     private int living;
     private int keyBytes;
-    private int passed;
+    private int skipped;
     private long lastHash;
     private long nextHash;
     private boolean full;
 
     /// Creates an empty page.
-    public RowPage(ReplicaRequest.ListRows asked) {
-        this.asked = asked;
+    public RowPage(ReplicaRequest.ListRows request) {
+        this.request = request;
     }
 
     /// Adds the next row unless the page is full. Rows of other databases are skipped.
     ///
     /// @return whether the caller should continue with the next row
     public boolean take(Key key, IndexRow row) {
-        boolean isFirst = rows.isEmpty() && passed == 0;
+        boolean isFirst = rows.isEmpty() && skipped == 0;
         if (isEnough() && !isFirst && lastHash != key.hash()) {
             nextHash = key.hash();
             full = true;
             return false;
         }
         lastHash = key.hash();
-        if (key.database() != asked.database()) {
-            passed++;
+        if (key.database() != request.database()) {
+            skipped++;
             return true;
         }
-        Shown shown = shown(row);
+        Visibility shown = shown(row);
         rows.add(new ListedRow(key, row.digest().content(), shown));
-        living += shown == Shown.LIVING ? 1 : 0;
+        living += shown == Visibility.LIVING ? 1 : 0;
         keyBytes += key.length();
         return true;
     }
 
     private boolean isEnough() {
-        return living >= asked.limit()
-                || rows.size() / ROWS_PER_LIVING_MAX >= asked.limit()
+        return living >= request.limit()
+                || rows.size() / ROWS_PER_LIVING_MAX >= request.limit()
                 || keyBytes >= KEY_BYTES_MAX
-                || passed >= PASSED_MAX;
+                || skipped >= SKIPPED_ROWS_MAX;
     }
 
-    private Shown shown(IndexRow row) {
-        if (row.isLivingAt(asked.wallMillis())) {
-            return Shown.LIVING;
+    private Visibility shown(IndexRow row) {
+        if (row.isLivingAt(request.wallMillis())) {
+            return Visibility.LIVING;
         }
-        return row.expiresAt() == IndexRow.DELETED_AT ? Shown.NOTHING : Shown.ENDED;
+        return row.expiresAt() == IndexRow.DELETED_AT ? Visibility.NOTHING : Visibility.ENDED;
     }
 
     /// Returns the reply with the collected rows. It is marked as the last page unless a row did not fit.
     public ReplicaReply.RowsListed listed() {
-        return new ReplicaReply.RowsListed(asked.routing().correlation(), rows, nextHash, !full);
+        return new ReplicaReply.RowsListed(request.routing().correlation(), rows, nextHash, !full);
     }
 }

@@ -20,7 +20,7 @@ public record CausalPast(VersionVector context, Totals totals) {
     /// Validates and returns a history that was received from a client or from another node.
     ///
     /// @throws MalformedBytes when a total belongs to an event that the context does not cover
-    public static CausalPast said(VersionVector context, Totals totals) {
+    public static CausalPast validated(VersionVector context, Totals totals) {
         for (Totals.Entry entry : totals.entries()) {
             if (!context.covers(entry.dot())) {
                 throw new MalformedBytes("the total up to " + entry.dot() + " is outside of its context");

@@ -51,7 +51,7 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
 
     /// The part of an event that reverts a change of something other than an element, such as an addition to a
     /// HyperLogLog. Such an event also needs a [Part].
-    public static final Element TAKEN_BACK = new Element(KeyType.SET, null);
+    public static final Element REVERTED = new Element(KeyType.SET, null);
 
     @Override
     public boolean isRemoval() {
@@ -109,8 +109,8 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         KeyType type = typeOf(flags & TYPE);
         boolean hasValue = (flags & HAS_VALUE) != 0;
         boolean isRemoval = (flags & REMOVED) != 0;
-        boolean isWhole = isRemoval ? (flags & ~TYPE) == REMOVED : hasValue == (type != KeyType.SET);
-        if (!isWhole || flags >= 2 * REMOVED) {
+        boolean isValid = isRemoval ? (flags & ~TYPE) == REMOVED : hasValue == (type != KeyType.SET);
+        if (!isValid || flags >= 2 * REMOVED) {
             throw new MalformedBytes("an element has flags " + flags + " that are not known to this version");
         }
         Expiry expiry = (flags & EXPIRES) == 0 ? null : Expiry.at(in.i64());

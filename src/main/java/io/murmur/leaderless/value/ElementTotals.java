@@ -111,10 +111,10 @@ public record ElementTotals(List<Entry> entries) {
 
     /// Returns these entries together with the entries of increments that have not been superseded. The author of a
     /// write receives both kinds, so that the write can say which totals it supersedes.
-    ElementTotals and(Collection<Entry> standing) {
+    ElementTotals and(Collection<Entry> liveIncrements) {
         TreeSet<Entry> all = new TreeSet<>(ORDER);
         all.addAll(entries);
-        all.addAll(standing);
+        all.addAll(liveIncrements);
         return new ElementTotals(List.copyOf(all));
     }
 
@@ -135,16 +135,16 @@ public record ElementTotals(List<Entry> entries) {
             Entry superseded = new Entry(entry.element, entry.event, entry.total, by);
             latest.merge(superseded, superseded, ElementTotals::later);
         }
-        List<Entry> left = new ArrayList<>(latest.values());
-        left.removeIf(entry -> entry.event.actor().equals(by.actor())
+        List<Entry> remaining = new ArrayList<>(latest.values());
+        remaining.removeIf(entry -> entry.event.actor().equals(by.actor())
                 && alive.stream()
-                        .noneMatch(sibling -> entry.element.equals(sibling.element()) && goesOn(sibling, entry)));
-        return new ElementTotals(left);
+                        .noneMatch(sibling -> entry.element.equals(sibling.element()) && continuesCount(sibling, entry)));
+        return new ElementTotals(remaining);
     }
 
-    private static boolean goesOn(Sibling sibling, Entry entry) {
+    private static boolean continuesCount(Sibling sibling, Entry entry) {
         RunningTotal amount = sibling.amountInElement();
-        return amount != null && sibling.isOf(entry.event.actor()) && amount.since() <= entry.event.counter();
+        return amount != null && sibling.isWrittenBy(entry.event.actor()) && amount.since() <= entry.event.counter();
     }
 
     private static Entry later(Entry one, Entry other) {

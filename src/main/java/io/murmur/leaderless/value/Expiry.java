@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param atMillis the time from which readers do not see the value, in wall-clock milliseconds since 1970. [#NEVER]
 ///     if the value does not expire
-/// @param saidMillis the wall-clock time at which an expiry event was issued. In an unbroken series of expiries of
+/// @param issuedMillis the wall-clock time at which an expiry event was issued. In an unbroken series of expiries of
 ///     the same values, it is the time of the first one. It is 0 for an expiry that is part of a value
 /// @param appliesTo the causal context of the writer of an expiry event. The event applies to the values that this
 ///     context covers, and overrides the expiry events that it covers. Null for an expiry that is part of a value
 public record Expiry(
-        long atMillis, long saidMillis, @Nullable VersionVector appliesTo) {
+        long atMillis, long issuedMillis, @Nullable VersionVector appliesTo) {
 
     /// The expiry time of a value that does not expire.
     public static final long NEVER = Long.MAX_VALUE;

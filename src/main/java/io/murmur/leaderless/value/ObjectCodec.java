@@ -26,7 +26,7 @@ public final class ObjectCodec {
     private static final int FLAG_SUPERSEDED = 2;
     private static final int SIBLING_DELETE = 0;
     private static final int SIBLING_VALUE = 1;
-    private static final int SIBLING_ENDING_VALUE = 2;
+    private static final int SIBLING_EXPIRING_VALUE = 2;
     private static final int SIBLING_EXPIRY = 3;
     private static final int SIBLING_BYTES_MIN = 32;
 
@@ -75,11 +75,11 @@ public final class ObjectCodec {
         Expiry expiry = sibling.expiry();
         VersionVector appliesTo = expiry == null ? null : expiry.appliesTo();
         if (value != null && expiry != null) {
-            out.u8(SIBLING_ENDING_VALUE).i64(expiry.atMillis()).shared(value.bytes());
+            out.u8(SIBLING_EXPIRING_VALUE).i64(expiry.atMillis()).shared(value.bytes());
         } else if (value != null) {
             out.u8(SIBLING_VALUE).shared(value.bytes());
         } else if (expiry != null && appliesTo != null) {
-            appliesTo.writeTo(out.u8(SIBLING_EXPIRY).i64(expiry.atMillis()).i64(expiry.saidMillis()));
+            appliesTo.writeTo(out.u8(SIBLING_EXPIRY).i64(expiry.atMillis()).i64(expiry.issuedMillis()));
         } else {
             out.u8(SIBLING_DELETE);
         }
@@ -138,7 +138,7 @@ public final class ObjectCodec {
         if (superseded.isEmpty()) {
             throw new MalformedBytes("an object is flagged as having superseded totals, but they are empty");
         }
-        return CausalPast.said(context, superseded).totals();
+        return CausalPast.validated(context, superseded).totals();
     }
 
     private static Sibling withContent(
@@ -147,7 +147,7 @@ public final class ObjectCodec {
         return switch (kind) {
             case SIBLING_DELETE -> new Sibling(dot, hybridTime, operation, null);
             case SIBLING_VALUE -> new Sibling(dot, hybridTime, operation, Value.ofOwned(in.bytes()));
-            case SIBLING_ENDING_VALUE -> {
+            case SIBLING_EXPIRING_VALUE -> {
                 Expiry expiry = Expiry.at(in.i64());
                 yield new Sibling(dot, hybridTime, operation, Value.ofOwned(in.bytes()), expiry);
             }

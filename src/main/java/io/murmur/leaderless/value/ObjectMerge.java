@@ -32,7 +32,7 @@ public final class ObjectMerge {
 
     public ObjectMerge(Safeguards safeguards) {
         this.byContext = safeguards.has(Safeguard.MERGE_BY_CONTEXT);
-        this.subtracts = safeguards.has(Safeguard.SUBTRACT_WHAT_WAS_SUPERSEDED);
+        this.subtracts = safeguards.has(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS);
     }
 
     /// Returns the merge (least upper bound) of `left` and `right`.
@@ -104,13 +104,13 @@ public final class ObjectMerge {
                 && known.covers(sibling.dot())
                 && (expiry.hasPassed(wallMillis) || !isLastPassed(sibling, current, wallMillis)));
         kept.add(written);
-        return settled(current.context().with(written.dot()), kept, current);
+        return sortedObject(current.context().with(written.dot()), kept, current);
     }
 
     private static boolean isLastPassed(Sibling expiry, StoredObject current, long wallMillis) {
         return hasPassed(expiry, wallMillis)
                 && current.siblings().stream()
-                        .noneMatch(other -> hasPassed(other, wallMillis) && other.isAbout(expiry.dot()));
+                        .noneMatch(other -> hasPassed(other, wallMillis) && other.expiryCovers(expiry.dot()));
     }
 
     private static boolean hasPassed(Sibling sibling, long wallMillis) {
@@ -127,24 +127,24 @@ public final class ObjectMerge {
     /// @param wallMillis the time that decides whether a value has expired
     public StoredObject add(StoredObject current, Sibling written, long wallMillis) {
         List<Sibling> kept = new ArrayList<>(current.siblings());
-        kept.removeIf(sibling -> isCountedOn(sibling, written));
-        Sibling lastEnded = null;
+        kept.removeIf(sibling -> isSameCount(sibling, written));
+        Sibling lastExpired = null;
         for (Sibling sibling : current.siblings()) {
             boolean isOwn =
-                    sibling.amount() != null && sibling.isOf(written.dot().actor());
-            if (isOwn && kept.contains(sibling) && current.endOf(sibling) <= wallMillis) {
-                kept.remove(lastEnded);
-                lastEnded = sibling;
+                    sibling.amount() != null && sibling.isWrittenBy(written.dot().actor());
+            if (isOwn && kept.contains(sibling) && current.expiryTimeOf(sibling) <= wallMillis) {
+                kept.remove(lastExpired);
+                lastExpired = sibling;
             }
         }
         kept.add(written);
-        return settled(current.context().with(written.dot()), kept, current);
+        return sortedObject(current.context().with(written.dot()), kept, current);
     }
 
-    private static boolean isCountedOn(Sibling before, Sibling written) {
+    private static boolean isSameCount(Sibling before, Sibling written) {
         RunningTotal left = before.amount();
         RunningTotal right = written.amount();
-        return left != null && right != null && before.isOf(written.dot().actor()) && left.since() == right.since();
+        return left != null && right != null && before.isWrittenBy(written.dot().actor()) && left.since() == right.since();
     }
 
     /// Applies a change of elements or of a HyperLogLog to `current`. Removes the siblings that `superseded` selects,
@@ -153,26 +153,26 @@ public final class ObjectMerge {
     /// @param written the new events, ordered by dot: one for each element, or a single one for a removal
     public StoredObject change(StoredObject current, Predicate<Sibling> superseded, List<Sibling> written) {
         List<Sibling> kept = new ArrayList<>(current.siblings().size() + written.size());
-        List<Sibling> gone = new ArrayList<>();
+        List<Sibling> removed = new ArrayList<>();
         for (Sibling sibling : current.siblings()) {
-            (superseded.test(sibling) ? gone : kept).add(sibling);
+            (superseded.test(sibling) ? removed : kept).add(sibling);
         }
         kept.addAll(written);
         kept.sort(BY_DOT);
         Dot last = written.getLast().dot();
         Totals totals =
-                subtracts ? totalsAfterElementChange(gone, last, kept, current.superseded()) : current.superseded();
+                subtracts ? totalsAfterElementChange(removed, last, kept, current.superseded()) : current.superseded();
         return StoredObject.of(current.context().with(last), kept, totals);
     }
 
     /// Returns the totals with the superseded increments of other writers added. A writer that supersedes its own
     /// increment continues the same count, so that increment needs no entry.
-    private static Totals totalsAfterElementChange(List<Sibling> gone, Dot by, List<Sibling> kept, Totals before) {
+    private static Totals totalsAfterElementChange(List<Sibling> removed, Dot by, List<Sibling> kept, Totals before) {
         List<ElementTotals.Entry> ofOthers = new ArrayList<>(0);
-        for (Sibling sibling : gone) {
+        for (Sibling sibling : removed) {
             RunningTotal added = sibling.amountInElement();
             Element element = sibling.element();
-            if (added != null && element != null && !sibling.isOf(by.actor())) {
+            if (added != null && element != null && !sibling.isWrittenBy(by.actor())) {
                 ofOthers.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), by));
             }
         }
@@ -228,7 +228,7 @@ public final class ObjectMerge {
         return kept;
     }
 
-    private static StoredObject settled(VersionVector context, List<Sibling> kept, StoredObject before) {
+    private static StoredObject sortedObject(VersionVector context, List<Sibling> kept, StoredObject before) {
         kept.sort(BY_DOT);
         return StoredObject.of(context, kept, before.superseded());
     }

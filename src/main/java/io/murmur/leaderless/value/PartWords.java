@@ -4,19 +4,19 @@ package io.murmur.leaderless.value;
 /// with its noun, such as "2 writers".
 ///
 /// @param written describes the content of one event
-/// @param source the noun for one event, in the singular
+/// @param noun the noun for one event, in the singular
 /// @param alone describes a key that has only such events
 /// @param beside describes the contribution of such events to a plain value
-/// @param fate describes an event that readers see
+/// @param shown describes an event that readers see
 /// @param hidden describes an event that cannot be combined with the key's value
-public record PartWords(String written, String source, String alone, String beside, String fate, String hidden) {
+public record PartWords(String written, String noun, String alone, String beside, String shown, String hidden) {
 
     /// The default phrases.
     static final PartWords PLAIN = new PartWords(
             "addition", "addition", "made of %s", "the contribution of %s", "is added", "hidden: the value is something else");
 
-    private String count(String sentence, long events) {
-        return sentence.formatted(events + " " + source + (events == 1 ? "" : "s"));
+    private String count(String template, long events) {
+        return template.formatted(events + " " + noun + (events == 1 ? "" : "s"));
     }
 
     /// Describes a key that consists of the given number of events.

@@ -88,20 +88,20 @@ public record Sibling(
     }
 
     /// Returns whether `actor` created this event.
-    public boolean isOf(ActorId actor) {
+    public boolean isWrittenBy(ActorId actor) {
         return dot.actor().equals(actor);
     }
 
     /// Returns whether this is a running total that includes the increment of `event`.
     public boolean includes(Dot event) {
         return part instanceof RunningTotal total
-                && isOf(event.actor())
+                && isWrittenBy(event.actor())
                 && dot.counter() >= event.counter()
                 && total.since() <= event.counter();
     }
 
     /// Returns whether this is an expiry event whose writer had seen `event`.
-    public boolean isAbout(Dot event) {
+    public boolean expiryCovers(Dot event) {
         VersionVector known = expiry == null ? null : expiry.appliesTo();
         return known != null && known.covers(event);
     }
@@ -111,12 +111,12 @@ public record Sibling(
     /// An expiry applies to a plain value only if the expiry's writer had seen that value. A part is different,
     /// because it modifies the existing data instead of replacing it. A part that began before the expiry passed
     /// expires with the rest of the key, even if the expiry's writer had not seen it.
-    boolean ends(Sibling other) {
+    boolean setsExpiryOf(Sibling other) {
         if (!isExpiry() || expiry == null) {
             return false;
         }
-        long over = Math.max(expiry.atMillis(), expiry.saidMillis());
-        return isAbout(other.dot) || (other.part != null && other.sinceMillis() < over);
+        long passedAtMillis = Math.max(expiry.atMillis(), expiry.issuedMillis());
+        return expiryCovers(other.dot) || (other.part != null && other.sinceMillis() < passedAtMillis);
     }
 
     private long sinceMillis() {
@@ -124,7 +124,7 @@ public record Sibling(
     }
 
     /// Returns the same event with `shown` as its value, for readers.
-    public Sibling showing(Value shown) {
+    public Sibling withVisibleValue(Value shown) {
         return new Sibling(dot, hybridTime, operation, shown, expiry, part);
     }
 

@@ -89,9 +89,9 @@ public final class StoredObject {
 
     /// Returns a copy of this object that has only some of its siblings.
     ///
-    /// @param left the siblings to keep, in the order of [#siblings]
-    public StoredObject only(List<Sibling> left) {
-        return new StoredObject(context, List.copyOf(left), superseded);
+    /// @param kept the siblings to keep, in the order of [#siblings]
+    public StoredObject only(List<Sibling> kept) {
+        return new StoredObject(context, List.copyOf(kept), superseded);
     }
 
     public VersionVector context() {
@@ -111,20 +111,20 @@ public final class StoredObject {
     /// object.
     public CausalPast past() {
         Totals totals = superseded;
-        List<ElementTotals.Entry> standing = new ArrayList<>(0);
+        List<ElementTotals.Entry> liveIncrements = new ArrayList<>(0);
         for (Sibling sibling : siblings) {
             if (sibling.part() instanceof RunningTotal added) {
                 Element element = added.element();
                 if (element == null) {
                     totals = totals.with(new Totals.Entry(sibling.dot(), added.total()));
                 } else {
-                    standing.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), sibling.dot()));
+                    liveIncrements.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), sibling.dot()));
                 }
             }
         }
-        boolean isOfElements = !standing.isEmpty();
+        boolean isOfElements = !liveIncrements.isEmpty();
         return new CausalPast(
-                context, isOfElements ? totals.with(totals.ofElements().and(standing)) : totals);
+                context, isOfElements ? totals.with(totals.ofElements().and(liveIncrements)) : totals);
     }
 
     /// Returns whether the key was ever written, as far as this replica knows.
@@ -153,7 +153,7 @@ public final class StoredObject {
         long latest = Long.MIN_VALUE;
         for (Sibling sibling : siblings) {
             if (sibling.isValue()) {
-                latest = Math.max(latest, endOf(sibling));
+                latest = Math.max(latest, expiryTimeOf(sibling));
             }
         }
         return latest;
@@ -165,23 +165,23 @@ public final class StoredObject {
     ///   overrides that event.
     /// - Among concurrent expiry events, the latest expiry time wins.
     /// - An expiry that had passed before the next one was issued stays in force, so expired values never come back.
-    public long endOf(Sibling value) {
+    public long expiryTimeOf(Sibling value) {
         Expiry own = value.expiry();
-        long ownEnd = own == null ? Expiry.NEVER : own.atMillis();
-        long said = Expiry.NEVER;
+        long ownExpiry = own == null ? Expiry.NEVER : own.atMillis();
+        long firstIssued = Expiry.NEVER;
         long end = Long.MIN_VALUE;
         long passed = Expiry.NEVER;
         for (Sibling sibling : expiries) {
-            if (sibling.ends(value)) {
+            if (sibling.setsExpiryOf(value)) {
                 long at = atMillis(sibling);
-                long next = nextSaid(sibling);
-                said = Math.min(said, saidAt(sibling));
+                long next = nextIssuedAt(sibling);
+                firstIssued = Math.min(firstIssued, issuedAt(sibling));
                 end = next == Expiry.NEVER ? Math.max(end, at) : end;
                 passed = at <= next && next != Expiry.NEVER ? Math.min(passed, at) : passed;
             }
         }
-        if (end == Long.MIN_VALUE || ownEnd <= said) {
-            return ownEnd;
+        if (end == Long.MIN_VALUE || ownExpiry <= firstIssued) {
+            return ownExpiry;
         }
         return Math.min(end, passed);
     }
@@ -190,17 +190,17 @@ public final class StoredObject {
         return Objects.requireNonNull(expiry.expiry()).atMillis();
     }
 
-    private static long saidAt(Sibling expiry) {
-        return Objects.requireNonNull(expiry.expiry()).saidMillis();
+    private static long issuedAt(Sibling expiry) {
+        return Objects.requireNonNull(expiry.expiry()).issuedMillis();
     }
 
     /// Returns the earliest time at which an event that overrides `expiry` was issued, or [Expiry#NEVER] if there is
     /// no such event.
-    private long nextSaid(Sibling expiry) {
+    private long nextIssuedAt(Sibling expiry) {
         long next = Expiry.NEVER;
         for (Sibling sibling : expiries) {
-            if (sibling.isAbout(expiry.dot())) {
-                next = Math.min(next, saidAt(sibling));
+            if (sibling.expiryCovers(expiry.dot())) {
+                next = Math.min(next, issuedAt(sibling));
             }
         }
         return next;
@@ -225,9 +225,9 @@ public final class StoredObject {
             ordered = ordered.subList(0, 1);
         }
         for (Sibling sibling : ordered) {
-            boolean repeats =
+            boolean isDuplicate =
                     visible.stream().anyMatch(shown -> shown.operation().equals(sibling.operation()));
-            if (sibling.isValue() && !repeats && endOf(sibling) > wallMillis) {
+            if (sibling.isValue() && !isDuplicate && expiryTimeOf(sibling) > wallMillis) {
                 visible.add(sibling);
             }
         }
@@ -238,7 +238,7 @@ public final class StoredObject {
         TreeMap<Integer, Sibling> lastOfKind = new TreeMap<>(Comparator.reverseOrder());
         for (Sibling sibling : siblings) {
             Part part = sibling.part();
-            if (part != null && part.element() == null && endOf(sibling) > wallMillis) {
+            if (part != null && part.element() == null && expiryTimeOf(sibling) > wallMillis) {
                 lastOfKind.merge(part.kind(), sibling, Sibling::later);
             }
         }
@@ -256,7 +256,7 @@ public final class StoredObject {
         List<Sibling> shown = new ArrayList<>(Math.max(1, visible.size()));
         for (Sibling sibling : visible.isEmpty() ? List.of(last) : visible) {
             Value value = part.addedTo(visible.isEmpty() ? null : sibling.value(), this, wallMillis);
-            shown.add(value == null ? sibling : sibling.showing(value));
+            shown.add(value == null ? sibling : sibling.withVisibleValue(value));
         }
         return shown;
     }
@@ -272,7 +272,7 @@ public final class StoredObject {
         for (Sibling sibling : siblings) {
             if (sibling.element() == null) {
                 hasOthers = true;
-            } else if (!sibling.isRemoval() && endOf(sibling) > wallMillis) {
+            } else if (!sibling.isRemoval() && expiryTimeOf(sibling) > wallMillis) {
                 last = last == null ? sibling : Sibling.later(last, sibling);
             }
         }

@@ -17,8 +17,8 @@ public final class HybridTime {
     }
 
     /// Returns the wall-clock milliseconds of a timestamp.
-    public static long millisOf(long reading) {
-        return reading >>> COUNTER_BITS;
+    public static long millisOf(long timestamp) {
+        return timestamp >>> COUNTER_BITS;
     }
 
     /// Returns the timestamp for the next event. It is greater than `last`, and not earlier than the wall clock.

@@ -84,19 +84,19 @@ public final class IntervalSet {
         while (first < bounds.length && bounds[first + 1] < from - 1) {
             first += 2;
         }
-        int behind = first;
+        int end = first;
         long low = from;
         long high = to;
-        while (behind < bounds.length && bounds[behind] - 1 <= to) {
-            low = Math.min(low, bounds[behind]);
-            high = Math.max(high, bounds[behind + 1]);
-            behind += 2;
+        while (end < bounds.length && bounds[end] - 1 <= to) {
+            low = Math.min(low, bounds[end]);
+            high = Math.max(high, bounds[end + 1]);
+            end += 2;
         }
-        long[] joined = new long[first + 2 + bounds.length - behind];
+        long[] joined = new long[first + 2 + bounds.length - end];
         System.arraycopy(bounds, 0, joined, 0, first);
         joined[first] = low;
         joined[first + 1] = high;
-        System.arraycopy(bounds, behind, joined, first + 2, bounds.length - behind);
+        System.arraycopy(bounds, end, joined, first + 2, bounds.length - end);
         return new IntervalSet(joined);
     }
 
@@ -126,7 +126,7 @@ public final class IntervalSet {
 
     /// Returns the counters of this set that are not in `other`.
     public IntervalSet minus(IntervalSet other) {
-        long[] left = new long[bounds.length + other.bounds.length];
+        long[] remaining = new long[bounds.length + other.bounds.length];
         int size = 0;
         int next = 0;
         for (int i = 0; i < intervals(); i++) {
@@ -136,18 +136,18 @@ public final class IntervalSet {
             }
             for (int j = next; j < other.intervals() && other.from(j) <= to(i) && from > 0; j++) {
                 if (other.from(j) > from) {
-                    left[size++] = from;
-                    left[size++] = other.from(j) - 1;
+                    remaining[size++] = from;
+                    remaining[size++] = other.from(j) - 1;
                 }
                 // No counter can follow `Long.MAX_VALUE`, so 0 marks the end.
                 from = other.to(j) == Long.MAX_VALUE ? 0 : other.to(j) + 1;
             }
             if (from > 0 && from <= to(i)) {
-                left[size++] = from;
-                left[size++] = to(i);
+                remaining[size++] = from;
+                remaining[size++] = to(i);
             }
         }
-        return size == 0 ? EMPTY : new IntervalSet(Arrays.copyOf(left, size));
+        return size == 0 ? EMPTY : new IntervalSet(Arrays.copyOf(remaining, size));
     }
 
     /// Returns the counters of this set up to and including `last`.

@@ -85,19 +85,19 @@ public final class PartitionClock {
 
     /// Returns a version vector that has, for each writer, the last counter before the first gap.
     public VersionVector withoutGaps() {
-        ActorId[] begun = new ActorId[count];
+        ActorId[] writers = new ActorId[count];
         long[] counters = new long[count];
         int size = 0;
         for (int i = 0; i < count; i++) {
             long counter = applied[i].contiguousTo();
             if (counter > 0) {
-                begun[size] = actors[i];
+                writers[size] = actors[i];
                 counters[size++] = counter;
             }
         }
         return size == count
-                ? VersionVector.of(begun, counters)
-                : VersionVector.of(Arrays.copyOf(begun, size), Arrays.copyOf(counters, size));
+                ? VersionVector.of(writers, counters)
+                : VersionVector.of(Arrays.copyOf(writers, size), Arrays.copyOf(counters, size));
     }
 
     /// Returns the counters of `actor` that this clock lacks, including future counters.
@@ -132,11 +132,11 @@ public final class PartitionClock {
 
     /// Returns the dots of this clock that are not in `other`.
     public PartitionClock minus(PartitionClock other) {
-        PartitionClock left = new PartitionClock();
+        PartitionClock remaining = new PartitionClock();
         for (int i = 0; i < count; i++) {
-            left.put(actors[i], applied[i].minus(other.appliedOf(actors[i])));
+            remaining.put(actors[i], applied[i].minus(other.appliedOf(actors[i])));
         }
-        return left;
+        return remaining;
     }
 
     /// Returns the dots up to and including `last`, in the sort order of dots.

@@ -5,7 +5,7 @@ package io.murmur.machine.dialogue;
 public final class Correlations {
 
     private final long first;
-    private long given;
+    private long lastUsed;
 
     Correlations(long first) {
         this.first = first;
@@ -20,8 +20,8 @@ public final class Correlations {
     ///
     /// @param count a power of two; the result is divisible by it
     public long next(int count) {
-        long next = (given + count) & -count;
-        given = next + count - 1;
-        return first | (next & DialogueTable.QUESTION_MASK);
+        long next = (lastUsed + count) & -count;
+        lastUsed = next + count - 1;
+        return first | (next & DialogueTable.REQUEST_MASK);
     }
 }

@@ -22,13 +22,13 @@ public final class DialogueTable {
     private static final int ASKER_SHIFT = Long.SIZE - ASKER_BITS;
     private static final int PART_BITS = 5;
     private static final int DIALOGUE_BITS = 24;
-    private static final int QUESTION_BITS = ASKER_SHIFT - DIALOGUE_BITS;
+    private static final int REQUEST_BITS = ASKER_SHIFT - DIALOGUE_BITS;
     private static final long DIALOGUES_MAX = 1L << DIALOGUE_BITS;
 
-    static final long QUESTION_MASK = (1L << QUESTION_BITS) - 1;
+    static final long REQUEST_MASK = (1L << REQUEST_BITS) - 1;
 
     private final long asker;
-    private long kept;
+    private long permanent;
     private long opened;
 
     /// Creates a table without dialogues.
@@ -58,18 +58,18 @@ public final class DialogueTable {
     }
 
     /// Returns the numbers for a dialogue that lasts as long as the process. Must not be called after [#open].
-    public Correlations keep() {
+    public Correlations openPermanent() {
         Invariant.check(opened == 0, "permanent dialogues must be opened before all others");
-        return correlationsOf(kept++);
+        return correlationsOf(permanent++);
     }
 
     /// Returns the numbers for a temporary dialogue.
     public Correlations open() {
-        return correlationsOf(kept + opened++ % (DIALOGUES_MAX - kept));
+        return correlationsOf(permanent + opened++ % (DIALOGUES_MAX - permanent));
     }
 
     private Correlations correlationsOf(long dialogue) {
-        return new Correlations(asker | dialogue << QUESTION_BITS);
+        return new Correlations(asker | dialogue << REQUEST_BITS);
     }
 
     /// Returns whether a correlation belongs to this requester in this run of the process.

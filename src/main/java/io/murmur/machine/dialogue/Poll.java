@@ -25,66 +25,66 @@ public final class Poll {
     }
 
     private final int needed;
-    private final Patience patience;
+    private final RetryPolicy retryPolicy;
     private final Tally agreed;
     private final Tally declined;
     private final List<NodeId> nodes;
-    private int timesAsked;
-    private long waitsUntilNanos;
-    private boolean isLate;
+    private int attempts;
+    private long retryAtNanos;
+    private boolean hasTimedOut;
 
     /// Creates a poll whose request has not been sent yet.
     ///
     /// @param nodes the nodes to ask
     /// @param needed the number of nodes that have to agree
-    public Poll(List<NodeId> nodes, int needed, Patience patience) {
-        this(Voters.of(nodes), needed, patience);
+    public Poll(List<NodeId> nodes, int needed, RetryPolicy retryPolicy) {
+        this(Voters.of(nodes), needed, retryPolicy);
     }
 
     /// Creates a poll for [Voters], which are two lists while a replica moves.
-    public Poll(Voters voters, int needed, Patience patience) {
+    public Poll(Voters voters, int needed, RetryPolicy retryPolicy) {
         this.nodes = voters.nodes();
         this.needed = needed;
-        this.patience = patience;
+        this.retryPolicy = retryPolicy;
         this.agreed = new Tally(voters);
         this.declined = new Tally(voters);
     }
 
     /// Sends the request to all nodes that have not agreed. That includes nodes that have declined, because their
     /// state may have changed.
-    public void ask(Message question, int waitsMillis, Now now, Outputs<?> out) {
-        timesAsked++;
-        waitsUntilNanos = now.nanosAfterMillis(patience.millisAfter(timesAsked));
+    public void ask(Message request, int timeoutMillis, Now now, Outputs<?> out) {
+        attempts++;
+        retryAtNanos = now.nanosAfterMillis(retryPolicy.millisAfter(attempts));
         for (NodeId node : nodes) {
             if (!agreed.has(node)) {
-                out.send(node, question, waitsMillis);
+                out.send(node, request, timeoutMillis);
             }
         }
     }
 
     /// Sends a request that must be handled however late it arrives.
-    public void ask(Message question, Now now, Outputs<?> out) {
-        ask(question, Outputs.NO_DEADLINE, now, out);
+    public void ask(Message request, Now now, Outputs<?> out) {
+        ask(request, Outputs.NO_DEADLINE, now, out);
     }
 
     /// Sends a request that the receiver may drop once the next attempt is due.
-    public void askWithinPatience(Message question, Now now, Outputs<?> out) {
-        ask(question, (int) Math.min(Integer.MAX_VALUE, patience.millisAfter(timesAsked + 1)), now, out);
+    public void askWithTimeout(Message request, Now now, Outputs<?> out) {
+        ask(request, (int) Math.min(Integer.MAX_VALUE, retryPolicy.millisAfter(attempts + 1)), now, out);
     }
 
-    /// Waits for one interval without sending. This does not count towards [Patience#asksMax].
+    /// Waits for one interval without sending. This does not count towards [RetryPolicy#attemptsMax].
     public void pass(Now now) {
-        waitsUntilNanos = now.nanosAfterMillis(patience.millisAfter(1));
+        retryAtNanos = now.nanosAfterMillis(retryPolicy.millisAfter(1));
     }
 
     /// Checks the timeout on a tick.
     ///
     /// @return whether the caller should retry with [#ask]
     public boolean tick(Now now) {
-        if (!now.hasReached(waitsUntilNanos)) {
+        if (!now.hasReached(retryAtNanos)) {
             return false;
         }
-        isLate = timesAsked >= patience.asksMax();
+        hasTimedOut = attempts >= retryPolicy.attemptsMax();
         return status() == Status.OPEN;
     }
 
@@ -111,7 +111,7 @@ public final class Poll {
     /// Returns whether there is nothing left to wait for: all nodes have replied, or the last attempt has timed
     /// out.
     public boolean isOver() {
-        return isLate || agreed.count() + declined.count() == nodes.size();
+        return hasTimedOut || agreed.count() + declined.count() == nodes.size();
     }
 
     /// Returns whether all nodes have agreed.

@@ -14,7 +14,7 @@ public final class Quorums {
     ///
     /// @param replicas N
     /// @param quorum W, or R
-    public static int meeting(int replicas, int quorum) {
+    public static int intersecting(int replicas, int quorum) {
         return replicas - quorum + 1;
     }
 }

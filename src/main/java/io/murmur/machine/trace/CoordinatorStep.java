@@ -25,13 +25,13 @@ record CoordinatorStep(
     }
 
     /// Returns the step that follows when the requests of `before` have timed out.
-    static CoordinatorStep afterSilence(CoordinatorStep before, Turn turn) {
+    static CoordinatorStep afterTimeout(CoordinatorStep before, Turn turn) {
         long began = Math.max(turn.beganNanos(), before.beganNanos());
-        return new CoordinatorStep(turn, began, null, before, before.leftNanos(began));
+        return new CoordinatorStep(turn, began, null, before, before.sentNanos(began));
     }
 
     /// Returns the time at which the step's messages were sent, capped at `latest`.
-    long leftNanos(long latest) {
-        return Math.max(beganNanos, turn.leftNanos(latest));
+    long sentNanos(long latest) {
+        return Math.max(beganNanos, turn.sentNanos(latest));
     }
 }

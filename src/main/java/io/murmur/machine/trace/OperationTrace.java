@@ -59,11 +59,11 @@ public final class OperationTrace {
     }
 
     /// Begins a step that is triggered by a reply that contains the remote node's own spans.
-    public void step(Turn now, NodeId from, long correlation, ServiceTime serviceTime, List<Span> beyond) {
+    public void step(Turn now, NodeId from, long correlation, ServiceTime serviceTime, List<Span> remoteSpans) {
         step(now);
         RemoteCall call = findOpen(from, correlation);
         if (call != null) {
-            call.answer(serviceTime, from.equals(self), beyond);
+            call.answer(serviceTime, from.equals(self), remoteSpans);
             cause = call;
         } else {
             // A replica that creates an event replies twice: with the event, and when the event is stored.
@@ -109,7 +109,7 @@ public final class OperationTrace {
         if (cause != null) {
             return CoordinatorStep.after(cause, now);
         }
-        return latest == null ? CoordinatorStep.first(now, arrivedNanos) : CoordinatorStep.afterSilence(latest, now);
+        return latest == null ? CoordinatorStep.first(now, arrivedNanos) : CoordinatorStep.afterTimeout(latest, now);
     }
 
     /// Records that the operation ends in this step. The time of the reply is the start of the step until

@@ -17,7 +17,7 @@ final class RemoteCall {
     private long waitedNanos;
     private long workedNanos;
     private long arrivedNanos;
-    private List<Span> beyond = List.of();
+    private List<Span> remoteSpans = List.of();
 
     /// Records a request.
     ///
@@ -30,8 +30,8 @@ final class RemoteCall {
         this.isForwarded = isForwarded;
     }
 
-    boolean isOf(NodeId to, long askedUnder) {
-        return correlation == askedUnder && node.equals(to);
+    boolean isOf(NodeId to, long requestCorrelation) {
+        return correlation == requestCorrelation && node.equals(to);
     }
 
     void askAgain() {
@@ -40,43 +40,43 @@ final class RemoteCall {
 
     /// Records the reply. The times that it reports are capped at the time between request and reply.
     ///
-    /// @param isHere whether the request went to this node itself, so that there is no network time
-    /// @param way the spans that the node reported; empty for a replica
-    void answer(ServiceTime serviceTime, boolean isHere, List<Span> way) {
+    /// @param isLocal whether the request went to this node itself, so that there is no network time
+    /// @param spans the spans that the node reported; empty for a replica
+    void answer(ServiceTime serviceTime, boolean isLocal, List<Span> spans) {
         isAnswered = true;
-        beyond = way;
+        remoteSpans = spans;
         arrivedNanos = Math.max(serviceTime.arrivedNanos(), askedIn.beganNanos());
-        long stayed = Math.min(
-                serviceTime.waitedNanos() + serviceTime.workedNanos() + networkOf(way),
+        long remoteNanos = Math.min(
+                serviceTime.waitedNanos() + serviceTime.workedNanos() + networkOf(spans),
                 arrivedNanos - askedIn.beganNanos());
-        departedNanos = isHere ? arrivedNanos - stayed : askedIn.leftNanos(arrivedNanos - stayed);
-        workedNanos = Math.min(serviceTime.workedNanos(), stayed);
-        waitedNanos = Math.min(serviceTime.waitedNanos(), stayed - workedNanos);
+        departedNanos = isLocal ? arrivedNanos - remoteNanos : askedIn.sentNanos(arrivedNanos - remoteNanos);
+        workedNanos = Math.min(serviceTime.workedNanos(), remoteNanos);
+        waitedNanos = Math.min(serviceTime.waitedNanos(), remoteNanos - workedNanos);
     }
 
     /// Appends the spans from request to reply in reverse order. Their sum is the time between the two.
     void addBackward(List<Span> path) {
-        long told = waitedNanos + workedNanos;
-        for (Span span : beyond) {
-            told -= span.stage().part() == TimeKind.NETWORK ? 0 : span.nanos();
+        long unaccounted = waitedNanos + workedNanos;
+        for (Span span : remoteSpans) {
+            unaccounted -= span.stage().part() == TimeKind.NETWORK ? 0 : span.nanos();
         }
         // The time between the end of the reported spans and the sending of the reply.
-        long leaving = Math.max(0, told);
-        long network = networkNanos() - networkOf(beyond) + Math.min(0, told);
-        if (beyond.isEmpty() || network < 0) {
+        long leaving = Math.max(0, unaccounted);
+        long network = networkNanos() - networkOf(remoteSpans) + Math.min(0, unaccounted);
+        if (remoteSpans.isEmpty() || network < 0) {
             Span.add(path, isForwarded ? Stage.OWNER : Stage.REPLICA, node, workedNanos);
             Span.add(path, isForwarded ? Stage.OWNER_QUEUE : Stage.REPLICA_QUEUE, node, waitedNanos);
             Span.add(path, Stage.LINK, node, networkNanos());
         } else {
             Span.add(path, Stage.COORDINATOR, node, leaving);
-            path.addAll(beyond.reversed());
+            path.addAll(remoteSpans.reversed());
             Span.add(path, Stage.LINK, node, network);
         }
     }
 
-    private static long networkOf(List<Span> way) {
+    private static long networkOf(List<Span> spans) {
         long nanos = 0;
-        for (Span span : way) {
+        for (Span span : spans) {
             nanos += span.stage().part() == TimeKind.NETWORK ? span.nanos() : 0;
         }
         return nanos;

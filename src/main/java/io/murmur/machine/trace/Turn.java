@@ -5,8 +5,8 @@ package io.murmur.machine.trace;
 public final class Turn {
 
     private final long beganNanos;
-    private long leftNanos;
-    private boolean hasLeft;
+    private long sentNanos;
+    private boolean isSent;
 
     public Turn(long beganNanos) {
         this.beganNanos = beganNanos;
@@ -17,14 +17,14 @@ public final class Turn {
     }
 
     /// Records the time at which the messages of this turn were sent.
-    public void leave(long nanos) {
-        leftNanos = nanos;
-        hasLeft = true;
+    public void markSent(long nanos) {
+        sentNanos = nanos;
+        isSent = true;
     }
 
     /// Returns the time at which the messages were sent, or `latest` if that is earlier. The first message may have
     /// arrived before the last one was sent.
-    long leftNanos(long latest) {
-        return hasLeft ? Math.min(leftNanos, latest) : latest;
+    long sentNanos(long latest) {
+        return isSent ? Math.min(sentNanos, latest) : latest;
     }
 }

@@ -69,7 +69,7 @@ public final class ChunkReceiver {
             case Sent sent -> {
                 if (transfer.take(sent)) {
                     transfer.heard(now);
-                    taken(transfer, now, out);
+                    onPieceStored(transfer, now, out);
                 }
             }
             case Stopped _ -> {
@@ -101,7 +101,7 @@ public final class ChunkReceiver {
     /// does not fit yet, all other offers wait too, so that no offer starves.
     private void admit(Outputs<TransferResult> out) {
         Incoming next = next();
-        while (next != null && limits.incoming().hasRoomFor(next.bytes(), held(_ -> true))) {
+        while (next != null && limits.incoming().fitsInTotal(next.bytes(), held(_ -> true))) {
             next.admit();
             out.send(next.from(), next.grant());
             next = next();
@@ -116,7 +116,7 @@ public final class ChunkReceiver {
         for (Incoming each : transfers.values()) {
             if (!each.isAdmitted() && senders.add(each.from())) {
                 var held = held(transfer -> transfer.from().equals(each.from()));
-                if (held.getSum() < least && limits.incoming().hasShareFor(each.bytes(), held)) {
+                if (held.getSum() < least && limits.incoming().fitsForPeer(each.bytes(), held)) {
                     next = each;
                     least = held.getSum();
                 }
@@ -132,7 +132,7 @@ public final class ChunkReceiver {
                 .summaryStatistics();
     }
 
-    private void taken(Incoming transfer, Now now, Outputs<TransferResult> out) {
+    private void onPieceStored(Incoming transfer, Now now, Outputs<TransferResult> out) {
         ByteSlice whole = transfer.whole();
         if (whole == null) {
             out.send(transfer.from(), transfer.grant());

@@ -65,9 +65,9 @@ public final class ChunkSender {
         } else if (remainingMillis == 0) {
             return GiveUpReason.EXPIRED;
         }
-        boolean hasRoom = limits.outgoing().hasRoomFor(bytes, held(_ -> true))
+        boolean hasRoom = limits.outgoing().fitsInTotal(bytes, held(_ -> true))
                 && limits.outgoing()
-                        .hasShareFor(bytes, held(transfer -> transfer.to().equals(to)));
+                        .fitsForPeer(bytes, held(transfer -> transfer.to().equals(to)));
         return hasRoom ? null : GiveUpReason.NO_ROOM;
     }
 

@@ -1,6 +1,6 @@
 package io.murmur.machine.transfer;
 
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.transfer.message.ChunkMessage.Offered;
 import java.util.LongSummaryStatistics;
 
@@ -21,8 +21,8 @@ public record TransferLimits(
         int pieceBytes,
         int messageBytesMax,
         Credit credit,
-        Room outgoing,
-        Room incoming,
+        MemoryLimits outgoing,
+        MemoryLimits incoming,
         int waitingPerPeerMax,
         int endedMax,
         Timeouts timeouts) {
@@ -43,8 +43,8 @@ public record TransferLimits(
     }
 
     /// Memory limits, in total and for each peer.
-    public record Room(long bytesMax, long bytesPerPeerMax, int transfersMax, int transfersPerPeerMax) {
-        public Room {
+    public record MemoryLimits(long bytesMax, long bytesPerPeerMax, int transfersMax, int transfersPerPeerMax) {
+        public MemoryLimits {
             require(bytesPerPeerMax, 1, 1L << 40, "(outgoing or incoming).bytes-per-peer-max");
             require(bytesMax, bytesPerPeerMax, 1L << 40, "(outgoing or incoming).bytes-max");
             require(transfersPerPeerMax, 1, 1 << 20, "(outgoing or incoming).transfers-per-peer-max");
@@ -52,13 +52,13 @@ public record TransferLimits(
         }
 
         /// Returns whether a message fits within the total limits. `held` has the sizes of all other messages.
-        boolean hasRoomFor(int bytes, LongSummaryStatistics held) {
+        boolean fitsInTotal(int bytes, LongSummaryStatistics held) {
             return held.getSum() + bytes <= bytesMax && held.getCount() < transfersMax;
         }
 
         /// Returns whether a message fits within the limits of its peer. `held` has the sizes of that peer's
         /// other messages.
-        boolean hasShareFor(int bytes, LongSummaryStatistics held) {
+        boolean fitsForPeer(int bytes, LongSummaryStatistics held) {
             return held.getSum() + bytes <= bytesPerPeerMax && held.getCount() < transfersPerPeerMax;
         }
     }
@@ -82,8 +82,8 @@ public record TransferLimits(
             require(silenceMillis, 2 * BACKOFF_MAX * resendMillis, 3_600_000, "patience.silence-timeout");
         }
 
-        Patience offers() {
-            return new Patience(resendMillis, BACKOFF_MAX * resendMillis, attemptsMax + 1);
+        RetryPolicy offers() {
+            return new RetryPolicy(resendMillis, BACKOFF_MAX * resendMillis, attemptsMax + 1);
         }
     }
 
@@ -91,8 +91,8 @@ public record TransferLimits(
             64 * 1024,
             33 << 20,
             new Credit(4, 16),
-            new Room(64L << 20, 33L << 20, 1024, 512),
-            new Room(33L << 20, 33L << 20, 1024, 512),
+            new MemoryLimits(64L << 20, 33L << 20, 1024, 512),
+            new MemoryLimits(33L << 20, 33L << 20, 1024, 512),
             512,
             8192,
             new Timeouts(250, 8, 30_000, 10_000));

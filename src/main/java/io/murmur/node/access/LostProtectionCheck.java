@@ -27,10 +27,10 @@ final class LostProtectionCheck {
     /// @param isLocal whether the node is reachable only from this machine. In that case only the password is
     ///     checked.
     static void require(NodeSettings settings, boolean isLocal) throws BadSettings {
-        Path folder = folderOf(settings.place().folder());
+        Path directory = directoryOf(settings.place().dataLocation());
         Set<Protection> lost = EnumSet.noneOf(Protection.class);
         try {
-            lost.addAll(lostIn(folder, settings.protection()));
+            lost.addAll(lostIn(directory, settings.protection()));
         } catch (IOException unreadable) {
             throw new BadSettings(List.of(String.valueOf(unreadable.getMessage())));
         }
@@ -38,19 +38,19 @@ final class LostProtectionCheck {
             lost.retainAll(Set.of(Protection.PASSWORD));
         }
         if (!lost.isEmpty()) {
-            throw new BadSettings(List.of(sentence(folder, lost)));
+            throw new BadSettings(List.of(messageFor(directory, lost)));
         }
     }
 
-    private static Path folderOf(DataLocation location) {
+    private static Path directoryOf(DataLocation location) {
         Path former = location.former();
         return former != null && Files.exists(former.resolve(ProtectionFile.NAME)) ? former : location.path();
     }
 
-    private static Set<Protection> lostIn(Path folder, ProtectionSettings settings) throws IOException {
+    private static Set<Protection> lostIn(Path directory, ProtectionSettings settings) throws IOException {
         Set<Protection> lost = EnumSet.noneOf(Protection.class);
-        lost.addAll(ProtectionFile.read(new DurableFile(folder.resolve(ProtectionFile.NAME))));
-        if (isDefaultUserClosed(SharedUsers.tableIn(folder))) {
+        lost.addAll(ProtectionFile.read(new DurableFile(directory.resolve(ProtectionFile.NAME))));
+        if (isDefaultUserRestricted(SharedUsers.tableIn(directory))) {
             if (settings.hidesDefaultUser()) {
                 lost.add(Protection.PASSWORD);
             } else {
@@ -63,15 +63,15 @@ final class LostProtectionCheck {
     }
 
     /// Returns whether ACL commands have given the user `default` a password or restricted its permissions.
-    private static boolean isDefaultUserClosed(UserTable table) {
+    private static boolean isDefaultUserRestricted(UserTable table) {
         var record = table.records().get(User.DEFAULT);
         String text = record == null ? null : record.text();
         return text != null && !User.of(User.DEFAULT, text).isOpen();
     }
 
-    private static String sentence(Path folder, Set<Protection> lost) {
-        return "the data directory " + folder + " was protected, but the configuration no longer protects it: "
-        + lost.stream().map(Protection::before).collect(Collectors.joining(", "))
+    private static String messageFor(Path directory, Set<Protection> lost) {
+        return "the data directory " + directory + " was protected, but the configuration no longer protects it: "
+        + lost.stream().map(Protection::description).collect(Collectors.joining(", "))
         + ". Check for an unset variable, a deleted line or a missing included file. To continue without"
         + " protection, write: "
                 + lost.stream().map(Protection::waiver).collect(Collectors.joining(", "));

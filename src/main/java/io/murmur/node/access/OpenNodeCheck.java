@@ -29,28 +29,28 @@ public final class OpenNodeCheck {
     public static List<String> require(NodeSettings settings, Network network) throws BadSettings {
         boolean isLocal = isLoopback(settings.place().bindHost(), network);
         LostProtectionCheck.require(settings, isLocal);
-        List<String> gaps = gapsOf(settings);
-        if (settings.access().mayBeOpen() || gaps.isEmpty() || isLocal) {
+        List<String> remedies = remediesFor(settings);
+        if (settings.access().mayBeOpen() || remedies.isEmpty() || isLocal) {
             return List.of();
         }
-        String sentence = "murmur.node.bind is " + settings.place().bindHost()
-                + ", and anybody who can reach this node there can read and change all data: " + String.join("; ", gaps);
-        if (hasData(settings.place().folder())) {
-            return List.of(sentence);
+        String message = "murmur.node.bind is " + settings.place().bindHost()
+                + ", and anybody who can reach this node there can read and change all data: " + String.join("; ", remedies);
+        if (hasData(settings.place().dataLocation())) {
+            return List.of(message);
         }
         throw new BadSettings(
-                List.of(sentence + "; or, if the network is protected by other means, set " + KEY + " = true"));
+                List.of(message + "; or, if the network is protected by other means, set " + KEY + " = true"));
     }
 
-    private static List<String> gapsOf(NodeSettings settings) {
-        List<String> gaps = new ArrayList<>();
+    private static List<String> remediesFor(NodeSettings settings) {
+        List<String> remedies = new ArrayList<>();
         if (settings.tls().nodes() != TlsMode.REQUIRED) {
-            gaps.add("set murmur.tls.nodes = required, so that only nodes of this cluster can connect as nodes");
+            remedies.add("set murmur.tls.nodes = required, so that only nodes of this cluster can connect as nodes");
         }
         if (settings.access().isOpen()) {
-            gaps.add("give the user default a password in murmur.access.users, or disable that user there");
+            remedies.add("give the user default a password in murmur.access.users, or disable that user there");
         }
-        return gaps;
+        return remedies;
     }
 
     private static boolean isLoopback(String host, Network network) {
@@ -59,8 +59,8 @@ public final class OpenNodeCheck {
     }
 
     /// Returns whether a data directory exists at the location.
-    public static boolean hasData(DataLocation folder) {
-        Path former = folder.former();
-        return DataDirectory.isIn(folder.path()) || (former != null && DataDirectory.isIn(former));
+    public static boolean hasData(DataLocation location) {
+        Path former = location.former();
+        return DataDirectory.isIn(location.path()) || (former != null && DataDirectory.isIn(former));
     }
 }

@@ -1,7 +1,7 @@
 package io.murmur.node.access;
 
 import io.murmur.access.ConfiguredUser;
-import io.murmur.access.Store;
+import io.murmur.access.UserStore;
 import io.murmur.access.Users;
 import io.murmur.access.exchange.UserExchange;
 import io.murmur.access.rules.UserTable;
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 /// A node does not start if the file cannot be read. Without the file, the node might accept clients that an ACL
 /// command has locked out. A rejected alternative is to fetch the users from the other nodes. The node would then
 /// stay closed for as long as it reaches no other node, and the operator could do nothing about it.
-public final class SharedUsers implements Store {
+public final class SharedUsers implements UserStore {
 
     /// The name of the file in the data directory.
     public static final String FILE = "users";
@@ -97,7 +97,7 @@ public final class SharedUsers implements Store {
         NodeGuardian.start(
                 guardian,
                 UserActor.create(
-                        new UserActor.Supplies(machine, every, users::table, this::learn, outbox, NodeClock.SYSTEM),
+                        new UserActor.Dependencies(machine, every, users::table, this::learn, outbox, NodeClock.SYSTEM),
                         inbox),
                 "users",
                 DispatcherSelector.fromConfig(PekkoSettings.BACKGROUND_DISPATCHER));
@@ -131,8 +131,8 @@ public final class SharedUsers implements Store {
     /// this process may not read the file.
     ///
     /// @throws IOException with a message for the operator if the file is damaged
-    static UserTable tableIn(Path folder) throws IOException {
-        Path file = folder.resolve(FILE);
+    static UserTable tableIn(Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
         return Files.isReadable(file) ? read(new DurableFile(file)) : UserTable.EMPTY;
     }
 

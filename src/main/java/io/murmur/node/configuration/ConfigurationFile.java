@@ -23,7 +23,7 @@ public final class ConfigurationFile {
     public static final String ROOT = "murmur";
 
     private static final String PEKKO = "pekko";
-    private static final int NEARLY = 2;
+    private static final int TYPO_DISTANCE_MAX = 2;
     private static final String NAMESPACES = "murmur.namespaces";
     static final String USERS = "murmur.access.users";
     private static final Map<String, String> OPEN_BLOCKS = Map.of(NAMESPACES, "default", USERS, "default");
@@ -56,9 +56,9 @@ public final class ConfigurationFile {
         Config parsed = parsed(file);
         try {
             Config resolved = resolved(parsed, ConfigFactory.empty(), environment);
-            Problems garbled = new Problems();
-            PlainText.check(resolved.root(), garbled);
-            garbled.throwIfAny();
+            Problems encodingProblems = new Problems();
+            PlainText.check(resolved.root(), encodingProblems);
+            encodingProblems.throwIfAny();
             List<MissingVariable> missing = MissingVariables.in(
                     parsed, environment, reference(), variables -> resolved(parsed, variables, environment));
             return new Content(
@@ -80,7 +80,7 @@ public final class ConfigurationFile {
         try {
             Config parsed =
                     HoconFile.parse(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false));
-            requireNoStrays(parsed);
+            requireNoMisplacedKeys(parsed);
             return parsed;
         } catch (ConfigException e) {
             throw unreadable(file, e);
@@ -89,7 +89,7 @@ public final class ConfigurationFile {
 
     private static BadSettings unreadable(Path file, ConfigException cause) {
         return new BadSettings(
-                List.of("the configuration " + file + " cannot be read: " + HoconTrouble.sentence(cause)));
+                List.of("the configuration " + file + " cannot be read: " + HoconErrors.message(cause)));
     }
 
     /// Returns whether a regular file has no settings. A special file such as `/dev/null` does not count, because it
@@ -103,42 +103,42 @@ public final class ConfigurationFile {
     public static void requireSettings(Path file) throws BadSettings {
         if (isEmpty(file, parsed(file))) {
             throw new BadSettings(
-                    List.of(emptinessOf(file) + ". Name the right file, or omit the file to use the defaults"));
+                    List.of(emptyFileMessage(file) + ". Name the right file, or omit the file to use the defaults"));
         }
     }
 
     /// Returns the message that a file has no settings. It has no final period, so that the caller can continue it.
-    public static String emptinessOf(Path file) {
+    public static String emptyFileMessage(Path file) {
         return file + " has no settings: it is empty, or has comments only";
     }
 
     /// Rejects top-level keys that look like Murmur settings. Keys outside `murmur` serve only as variables, so a
     /// misplaced setting would silently have no effect.
-    private static void requireNoStrays(Config parsed) throws BadSettings {
+    private static void requireNoMisplacedKeys(Config parsed) throws BadSettings {
         ConfigObject ours = reference().getObject(ROOT);
-        List<String> strays = new ArrayList<>();
+        List<String> misplaced = new ArrayList<>();
         parsed.root().forEach((key, value) -> {
-            boolean isNearly = !key.equals(ROOT) && Levenshtein.distance(key, ROOT) <= NEARLY;
-            if (isNearly || ours.containsKey(key)) {
-                strays.add(key + " (" + value.origin().description() + ") has no effect outside of " + ROOT
-                        + " { }; did you mean " + (isNearly ? ROOT : ROOT + "." + key) + "?");
+            boolean isTypo = !key.equals(ROOT) && Levenshtein.distance(key, ROOT) <= TYPO_DISTANCE_MAX;
+            if (isTypo || ours.containsKey(key)) {
+                misplaced.add(key + " (" + value.origin().description() + ") has no effect outside of " + ROOT
+                        + " { }; did you mean " + (isTypo ? ROOT : ROOT + "." + key) + "?");
             }
         });
-        if (!strays.isEmpty()) {
-            throw new BadSettings(strays);
+        if (!misplaced.isEmpty()) {
+            throw new BadSettings(misplaced);
         }
     }
 
     /// Returns the sections `murmur` and `pekko` of `config`, merged with the defaults of `reference.conf` and with
     /// all variables resolved.
     ///
-    /// @param first variables that take precedence over those of the environment
-    private static Config resolved(Config config, Config first, Map<String, String> environment) {
+    /// @param overrides variables that take precedence over those of the environment
+    private static Config resolved(Config config, Config overrides, Map<String, String> environment) {
         Map<String, String> free = new TreeMap<>(environment);
         free.keySet().removeAll(List.of(ROOT, PEKKO));
         Config variables = ConfigValueFactory.fromMap(free, "environment").toConfig();
         Config resolved = config.withFallback(reference())
-                .withFallback(first)
+                .withFallback(overrides)
                 .withFallback(variables)
                 .resolve(ConfigResolveOptions.defaults().setUseSystemEnvironment(false));
         return resolved.withOnlyPath(ROOT).withFallback(resolved.withOnlyPath(PEKKO));

@@ -42,19 +42,19 @@ final class DependentDefaults {
         fillSize(
                 "murmur.storage.memtables",
                 "murmur.storage.cache",
-                usual -> Math.clamp(size("storage.cache") / 2, MEMTABLES_MIN, usual));
+                defaultValue -> Math.clamp(size("storage.cache") / 2, MEMTABLES_MIN, defaultValue));
         fillMillis(
                 "murmur.membership.unreachable-after",
                 "murmur.membership.heartbeat-interval",
-                usual -> Math.max(usual, HEARTBEATS_PER_SILENCE * millis("membership.heartbeat-interval")));
+                defaultValue -> Math.max(defaultValue, HEARTBEATS_PER_SILENCE * millis("membership.heartbeat-interval")));
         fillMillis(
                 "murmur.formation.round-max",
                 "murmur.formation.round-min",
-                usual -> Math.max(usual, millis("formation.round-min")));
+                defaultValue -> Math.max(defaultValue, millis("formation.round-min")));
         fillMillis(
                 "murmur.shutdown.limit",
                 "murmur.shutdown.leave and murmur.shutdown.drain",
-                usual -> Math.max(usual, millis("shutdown.leave") + millis("shutdown.drain") + STOP_MILLIS));
+                defaultValue -> Math.max(defaultValue, millis("shutdown.leave") + millis("shutdown.drain") + STOP_MILLIS));
     }
 
     private long millis(String key) {
@@ -65,23 +65,23 @@ final class DependentDefaults {
         return config.getMemorySize(ConfigurationFile.ROOT + "." + key).toBytes();
     }
 
-    private void fillMillis(String key, String followed, LongUnaryOperator formula) {
-        long usual = reference.getDuration(key).toMillis();
-        fill(key, followed, usual, formula, true);
+    private void fillMillis(String key, String dependsOn, LongUnaryOperator formula) {
+        long defaultValue = reference.getDuration(key).toMillis();
+        fill(key, dependsOn, defaultValue, formula, true);
     }
 
-    private void fillSize(String key, String followed, LongUnaryOperator formula) {
-        fill(key, followed, reference.getMemorySize(key).toBytes(), formula, false);
+    private void fillSize(String key, String dependsOn, LongUnaryOperator formula) {
+        fill(key, dependsOn, reference.getMemorySize(key).toBytes(), formula, false);
     }
 
-    private void fill(String key, String followed, long usual, LongUnaryOperator formula, boolean isTime) {
+    private void fill(String key, String dependsOn, long defaultValue, LongUnaryOperator formula, boolean isTime) {
         if (isSet(key)) {
             return;
         }
         try {
-            long value = formula.applyAsLong(usual);
-            if (value != usual) {
-                set(key, isTime ? Units.duration(value) : Units.size(value), "it follows " + followed);
+            long value = formula.applyAsLong(defaultValue);
+            if (value != defaultValue) {
+                set(key, isTime ? Units.duration(value) : Units.size(value), "it follows " + dependsOn);
             }
         } catch (ConfigException wrong) {
             // The setting that this default depends on is invalid. The reader of that setting reports the problem.

@@ -21,7 +21,7 @@ final class EnvironmentOverrides {
 
     /// The variables that the start script and the command-line tools read. They do not correspond to configuration
     /// keys.
-    private static final List<String> OF_THE_SCRIPT = List.of(
+    private static final List<String> TOOL_VARIABLES = List.of(
             "MURMUR_HEAP",
             "MURMUR_HEAP_MAX",
             "MURMUR_JVM_OPTS",
@@ -38,7 +38,7 @@ final class EnvironmentOverrides {
     static Config apply(Config config, Map<String, String> environment, List<String> paths, Problems problems) {
         Config reference = ConfigurationFile.reference();
         Map<String, String> ours = new TreeMap<>(environment);
-        ours.keySet().removeIf(name -> !name.startsWith(PREFIX) || OF_THE_SCRIPT.contains(name));
+        ours.keySet().removeIf(name -> !name.startsWith(PREFIX) || TOOL_VARIABLES.contains(name));
         TreeSet<String> names = new TreeSet<>();
         Config result = config;
         for (String path : paths) {
@@ -54,7 +54,7 @@ final class EnvironmentOverrides {
         }
         ours.keySet().stream()
                 .filter(name -> !names.contains(name))
-                .forEach(name -> problems.add(sentenceAbout(name, List.copyOf(names))));
+                .forEach(name -> problems.add(unknownVariableMessage(name, List.copyOf(names))));
         return result;
     }
 
@@ -78,7 +78,7 @@ final class EnvironmentOverrides {
         return ConfigValueFactory.fromIterable(elements, origin);
     }
 
-    private static String sentenceAbout(String name, List<String> names) {
+    private static String unknownVariableMessage(String name, List<String> names) {
         String nearest = KnownKeys.nearest(name, names);
         return "the environment variable " + name + " matches no Murmur setting; "
         + (nearest == null ? "unset it or rename it" : "did you mean " + nearest + "?");

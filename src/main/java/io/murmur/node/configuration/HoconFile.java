@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /// line would hide all settings. This class replaces such line endings first.
 final class HoconFile {
 
-    private static final Pattern RETURN_ALONE = Pattern.compile("\r+(?!\r*\n)");
+    private static final Pattern LONE_CARRIAGE_RETURN = Pattern.compile("\r+(?!\r*\n)");
     private static final Pattern LINE_END = Pattern.compile("\r+\n|\r");
     /// The extension of properties files. The library parses them with the JDK's reader, which supports all line
     /// endings.
@@ -26,17 +26,17 @@ final class HoconFile {
     private HoconFile() {}
 
     /// Returns whether the file has line endings that the library does not recognize.
-    static boolean needsLineEnds(File file) {
+    static boolean hasUnsupportedLineEndings(File file) {
         return file.isFile()
                 && !file.getName().endsWith(PROPERTIES)
-                && RETURN_ALONE.matcher(textOf(file)).find();
+                && LONE_CARRIAGE_RETURN.matcher(textOf(file)).find();
     }
 
     /// Parses a file. Relative includes are resolved against the directory of the file.
     ///
     /// @param options parse options that do not allow missing files
     static Config parse(File file, ConfigParseOptions options) {
-        if (!needsLineEnds(file)) {
+        if (!hasUnsupportedLineEndings(file)) {
             // The library cannot resolve relative includes if the path of the file has no directory.
             File located = file.getParentFile() == null ? file.getAbsoluteFile() : file;
             return ConfigFactory.parseFile(located, options.setIncluder(new RequiredIncludes(null)));
@@ -52,7 +52,7 @@ final class HoconFile {
         try {
             return new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
-            throw new ConfigException.Generic(FileTrouble.sentence(unreadable), unreadable);
+            throw new ConfigException.Generic(FileErrors.describe(unreadable), unreadable);
         }
     }
 }

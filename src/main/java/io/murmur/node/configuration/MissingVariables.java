@@ -54,7 +54,7 @@ final class MissingVariables {
         for (String name : namesIn(parsed)) {
             if (environment.getOrDefault(name, "").isEmpty()) {
                 MissingVariables one = new MissingVariables(plain, reference, name, environment.containsKey(name));
-                one.compare(resolve);
+                one.findUses(resolve);
                 found.addAll(one.found);
             }
         }
@@ -74,7 +74,7 @@ final class MissingVariables {
 
     /// Resolves the configuration with the marker, and records the values that contain it. Tries the marker as a
     /// string first and then as a list, because a string is invalid where the variable is concatenated with a list.
-    private void compare(Function<Config, Config> resolve) {
+    private void findUses(Function<Config, Config> resolve) {
         for (Object mark : List.of(MARK, List.of(MARK))) {
             try {
                 Config variables = ConfigFactory.empty().withValue(name, ConfigValueFactory.fromAnyRef(mark));
@@ -89,12 +89,12 @@ final class MissingVariables {
     private void walk(List<String> path, ConfigValue marked) {
         switch (marked) {
             case ConfigObject block -> block.forEach((key, value) -> walk(append(path, key), value));
-            case ConfigList list -> list.forEach(element -> judge(path, element, true));
-            default -> judge(path, marked, false);
+            case ConfigList list -> list.forEach(element -> recordIfMarked(path, element, true));
+            default -> recordIfMarked(path, marked, false);
         }
     }
 
-    private void judge(List<String> path, ConfigValue marked, boolean isElement) {
+    private void recordIfMarked(List<String> path, ConfigValue marked, boolean isElement) {
         String text = marked.unwrapped() instanceof String string ? string : "";
         boolean isWhole = text.equals(MARK);
         // If the whole value is an empty variable, the reader of that setting decides whether an empty value is

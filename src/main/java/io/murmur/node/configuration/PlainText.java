@@ -3,7 +3,7 @@ package io.murmur.node.configuration;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ final class PlainText {
                     ? file + " is saved as UTF-16, which some editors call Unicode" + SAVE_AS
                     : null;
         } catch (IOException unreadable) {
-            return FileTrouble.sentence(unreadable);
+            return FileErrors.describe(unreadable);
         }
     }
 

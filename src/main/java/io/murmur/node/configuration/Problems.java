@@ -11,7 +11,7 @@ public final class Problems {
 
     private static final int SHOWN_MAX = 120;
 
-    private final List<String> sentences = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
     private final List<MissingVariable> missing;
 
     public Problems() {
@@ -34,8 +34,8 @@ public final class Problems {
     }
 
     /// Adds a problem with a complete message.
-    public void add(String sentence) {
-        sentences.add(sentence);
+    public void add(String message) {
+        messages.add(message);
     }
 
     /// Adds the problem that the value of `path` is not allowed.
@@ -44,21 +44,21 @@ public final class Problems {
     /// @param allowed a description of the allowed values, which follows "it must be" in the message
     public void add(String path, @Nullable ConfigValue value, String allowed) {
         MissingVariable variable = missingAt(path);
-        sentences.add(path + " is " + shown(path, value) + (variable == null ? "" : ", since " + variable.reason())
+        messages.add(path + " is " + shown(path, value) + (variable == null ? "" : ", since " + variable.reason())
                 + "; it must be " + allowed);
     }
 
     public boolean isEmpty() {
-        return sentences.isEmpty();
+        return messages.isEmpty();
     }
 
     public int count() {
-        return sentences.size();
+        return messages.size();
     }
 
     public void throwIfAny() throws BadSettings {
-        if (!sentences.isEmpty()) {
-            throw new BadSettings(sentences);
+        if (!messages.isEmpty()) {
+            throw new BadSettings(messages);
         }
     }
 

@@ -19,23 +19,23 @@ import org.jspecify.annotations.Nullable;
 /// file.
 final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
 
-    private final @Nullable File folder;
-    private final @Nullable ConfigIncluder usual;
+    private final @Nullable File directory;
+    private final @Nullable ConfigIncluder defaultIncluder;
 
-    /// @param folder the directory against which relative names are resolved, or null if the library knows the
+    /// @param directory the directory against which relative names are resolved, or null if the library knows the
     ///     including file
-    RequiredIncludes(@Nullable File folder) {
-        this(folder, null);
+    RequiredIncludes(@Nullable File directory) {
+        this(directory, null);
     }
 
-    private RequiredIncludes(@Nullable File folder, @Nullable ConfigIncluder usual) {
-        this.folder = folder;
-        this.usual = usual;
+    private RequiredIncludes(@Nullable File directory, @Nullable ConfigIncluder defaultIncluder) {
+        this.directory = directory;
+        this.defaultIncluder = defaultIncluder;
     }
 
     @Override
     public ConfigIncluder withFallback(ConfigIncluder fallback) {
-        return new RequiredIncludes(folder, usual == null ? fallback : usual.withFallback(fallback));
+        return new RequiredIncludes(directory, defaultIncluder == null ? fallback : defaultIncluder.withFallback(fallback));
     }
 
     @Override
@@ -49,13 +49,13 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
         if (complete != null) {
             requireText(complete);
         }
-        if (complete != null && (folder != null || HoconFile.needsLineEnds(complete))) {
+        if (complete != null && (directory != null || HoconFile.hasUnsupportedLineEndings(complete))) {
             return includeFile(context, complete);
         }
         try {
-            return usual(ConfigIncluder.class).include(new Strict(context), what);
+            return defaultIncluder(ConfigIncluder.class).include(new Strict(context), what);
         } catch (ConfigException.IO missing) {
-            throw absent(what, missing);
+            throw missingFileError(what, missing);
         }
     }
 
@@ -64,18 +64,18 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
         File beside = what.isAbsolute() ? what : beside(context, what.getPath());
         File found = beside == null ? what : beside;
         if (!found.exists()) {
-            throw absent(found.getPath(), null);
+            throw missingFileError(found.getPath(), null);
         }
         requireText(found);
-        return HoconFile.needsLineEnds(found)
+        return HoconFile.hasUnsupportedLineEndings(found)
                 ? HoconFile.parse(found, context.parseOptions()).root()
-                : usual(ConfigIncluderFile.class).includeFile(new Strict(context), found);
+                : defaultIncluder(ConfigIncluderFile.class).includeFile(new Strict(context), found);
     }
 
     /// Returns the file with this name in the directory of the including file, or null if it does not exist.
     private @Nullable File beside(ConfigIncludeContext context, String name) {
-        if (folder != null) {
-            File sibling = new File(folder, name);
+        if (directory != null) {
+            File sibling = new File(directory, name);
             return sibling.exists() ? sibling : null;
         }
         ConfigParseable relative = context.relativeTo(name);
@@ -85,7 +85,7 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
 
     /// Creates the error for a missing file. The library's own error would say that the file is not on the class
     /// path.
-    private static ConfigException absent(String name, @Nullable Throwable cause) {
+    private static ConfigException missingFileError(String name, @Nullable Throwable cause) {
         String where = new File(name).isAbsolute() ? "" : " in the same directory";
         return new ConfigException.Generic("it includes " + name + ", which does not exist" + where, cause);
     }
@@ -99,18 +99,18 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
 
     @Override
     public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
-        return usual(ConfigIncluderURL.class).includeURL(new Strict(context), what);
+        return defaultIncluder(ConfigIncluderURL.class).includeURL(new Strict(context), what);
     }
 
     @Override
     public ConfigObject includeResources(ConfigIncludeContext context, String what) {
-        return usual(ConfigIncluderClasspath.class).includeResources(new Strict(context), what);
+        return defaultIncluder(ConfigIncluderClasspath.class).includeResources(new Strict(context), what);
     }
 
     /// Returns the library's default includer. The library sets it as the fallback before it calls this class. The
     /// default includer supports all kinds of includes, so the cast succeeds.
-    private <T> T usual(Class<T> way) {
-        return way.cast(Objects.requireNonNull(usual));
+    private <T> T defaultIncluder(Class<T> type) {
+        return type.cast(Objects.requireNonNull(defaultIncluder));
     }
 
     /// An include context whose parse options do not allow missing files.

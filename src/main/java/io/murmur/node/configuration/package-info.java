@@ -1,8 +1,8 @@
 /// Reads a configuration. The file, the environment and `reference.conf` are merged into one tree. Every value is
 /// validated when it is read, and all problems are collected before the node starts anything.
 ///
-/// The entry points are [io.murmur.node.configuration.ConfigurationFile] and [io.murmur.node.configuration.Readings].
-/// The meaning of the keys is defined in `io.murmur.node.settings`.
+/// The entry points are [io.murmur.node.configuration.ConfigurationFile] and
+/// [io.murmur.node.configuration.ConfigReader]. The meaning of the keys is defined in `io.murmur.node.settings`.
 ///
 /// Invariants:
 ///

@@ -68,7 +68,7 @@ public final class EpochHost implements EpochActor.Host {
         boolean counts(NodeId node);
 
         /// Returns whether this node and the given member can reach each other.
-        boolean isHeard(NodeId node);
+        boolean isReachable(NodeId node);
 
         /// Returns this node's progress in the running plan.
         Steps.Facts facts();
@@ -82,7 +82,7 @@ public final class EpochHost implements EpochActor.Host {
 
     private final NodeSettings settings;
     private final DataDirectory data;
-    private final EpochMail mail;
+    private final EpochMessenger mail;
     private final AddressBook addresses;
     private final RecoveryState recoveries;
     private final FeatureTracker features;
@@ -98,7 +98,7 @@ public final class EpochHost implements EpochActor.Host {
             NodeSettings settings,
             DataDirectory data,
             FormedCluster formed,
-            EpochMail mail,
+            EpochMessenger mail,
             AddressBook addresses,
             RecoveryState recoveries,
             FeatureTracker features,
@@ -151,7 +151,7 @@ public final class EpochHost implements EpochActor.Host {
 
     /// Proposes the epoch that `change` computes. The result completes with the decided epoch, or fails with
     /// [PlanRefused] if the change is not possible.
-    CompletableFuture<FormedCluster> order(BiFunction<FormedCluster, Viewpoint, FormedCluster> change) {
+    CompletableFuture<FormedCluster> propose(BiFunction<FormedCluster, Viewpoint, FormedCluster> change) {
         CompletableFuture<FormedCluster> decided = new CompletableFuture<>();
         Objects.requireNonNull(actor).tell(new EpochActor.Command.Order(change, decided));
         return decided;
@@ -169,7 +169,7 @@ public final class EpochHost implements EpochActor.Host {
         // unreachable.
         return new Viewpoint(
                 member::counts,
-                node -> recovery.isVacant(node) && !member.isHeard(node),
+                node -> recovery.isVacant(node) && !member.isReachable(node),
                 settings.cluster().targets(),
                 System.currentTimeMillis());
     }
@@ -262,9 +262,9 @@ public final class EpochHost implements EpochActor.Host {
     List<String> warnings() {
         FormedCluster known = formed;
         return known.members().stream()
-                .filter(one ->
-                        one.node().equals(data.identity().node()) ? wouldFormAlone() : mail.namesOnlyItself(one.node()))
-                .map(one -> Founders.advice(one.name(), known))
+                .filter(candidate ->
+                        candidate.node().equals(data.identity().node()) ? wouldFormAlone() : mail.namesOnlyItself(candidate.node()))
+                .map(candidate -> Founders.advice(candidate.name(), known))
                 .toList();
     }
 
@@ -274,8 +274,8 @@ public final class EpochHost implements EpochActor.Host {
     }
 
     /// Returns the message that accompanies each heartbeat.
-    public Message withHeartbeat() {
-        return EpochMail.frameOf(known());
+    public Message heartbeatAttachment() {
+        return EpochMessenger.frameOf(known());
     }
 
     private synchronized long ownBytes() {
@@ -304,14 +304,14 @@ public final class EpochHost implements EpochActor.Host {
         return rate;
     }
 
-    boolean isHeard(NodeId node) {
-        return member.isHeard(node);
+    boolean isReachable(NodeId node) {
+        return member.isReachable(node);
     }
 
     /// Returns whether a process runs under the name of a member. This includes an empty node that has yet to take
     /// that member's place.
-    public boolean isRunning(FormedCluster.Member one) {
-        return member.isHeard(one.node()) || (recovery().isVacant(one.node()) && mail.hasAskedLately(one.name()));
+    public boolean isRunning(FormedCluster.Member candidate) {
+        return member.isReachable(candidate.node()) || (recovery().isVacant(candidate.node()) && mail.hasAskedToJoinRecently(candidate.name()));
     }
 
     @Override
@@ -337,7 +337,7 @@ public final class EpochHost implements EpochActor.Host {
             throw new IllegalStateException(String.join("; ", unknown.problems()), unknown);
         }
         formed = next;
-        rate.note(next, replicaBytes(), System.nanoTime());
-        EpochLog.tell(before, next);
+        rate.update(next, replicaBytes(), System.nanoTime());
+        EpochLog.logChanges(before, next);
     }
 }

@@ -13,7 +13,7 @@ final class EpochLog {
 
     private EpochLog() {}
 
-    static void tell(FormedCluster before, FormedCluster next) {
+    static void logChanges(FormedCluster before, FormedCluster next) {
         for (FormedCluster.Member member : next.members()) {
             if (before.nameOf(member.node()) == null) {
                 LOG.info("Epoch {}: {} at {} is a member", next.epoch(), member.name(), member.address());
@@ -28,11 +28,11 @@ final class EpochLog {
                         next.lostNodes().contains(member.node()) ? "was declared lost" : "has left");
             }
         }
-        Planning.Plan was = before.planning().plan();
+        Planning.Plan previousPlan = before.planning().plan();
         Planning.Plan plan = next.planning().plan();
-        if (plan != null && (was == null || !was.changes().equals(plan.changes()))) {
+        if (plan != null && (previousPlan == null || !previousPlan.changes().equals(plan.changes()))) {
             LOG.info("Epoch {}: executing a plan with {} moves: {}", next.epoch(), plan.moves(), plan.changes());
-        } else if (plan == null && was != null) {
+        } else if (plan == null && previousPlan != null) {
             LOG.info("Epoch {}: {}", next.epoch(), next.planning().outcome());
         }
     }

@@ -19,7 +19,7 @@ final class MoveRate {
     /// Updates the rate with the progress in a new epoch.
     ///
     /// @param replicaBytes the approximate number of bytes that one move copies
-    synchronized void note(FormedCluster formed, long replicaBytes, long nanos) {
+    synchronized void update(FormedCluster formed, long replicaBytes, long nanos) {
         Planning.Plan plan = formed.planning().plan();
         if (plan == null || plan.isPaused()) {
             isRunning = false;

@@ -42,15 +42,15 @@ final class PlanReport {
 
     PlanDocument document() {
         List<Planning.Change> draft = formed.planning().draft();
-        FormedCluster shown = formed;
-        PlanDocument.Draft outlook = null;
+        FormedCluster preview = formed;
+        PlanDocument.Draft estimate = null;
         try {
             if (!draft.isEmpty()) {
-                shown = Orders.preview(formed, viewpoint);
-                outlook = outlookOf(shown);
+                preview = Orders.preview(formed, viewpoint);
+                estimate = estimateOf(preview);
             }
         } catch (PlanRefused refused) {
-            outlook = new PlanDocument.Draft(wordsOf(draft), refused.getMessage(), 0, 0, 0, 0, false, 0, 0, List.of());
+            estimate = new PlanDocument.Draft(descriptionsOf(draft), refused.getMessage(), 0, 0, 0, 0, false, 0, 0, List.of());
         }
         Planning.Plan running = formed.planning().plan();
         return new PlanDocument(
@@ -59,30 +59,30 @@ final class PlanReport {
                 formed.epoch(),
                 host.isMember(),
                 formed.rules().replicas(),
-                nodesOf(shown),
-                outlook,
+                nodesOf(preview),
+                estimate,
                 running == null ? null : progressOf(running),
                 formed.planning().outcome(),
                 formed.planning().outcome().startsWith(Steps.DONE),
                 host.warnings());
     }
 
-    private static List<String> wordsOf(List<Planning.Change> changes) {
+    private static List<String> descriptionsOf(List<Planning.Change> changes) {
         return changes.stream().map(Planning.Change::toString).toList();
     }
 
-    /// @param shown the epoch that would result from committing the draft, or the current epoch if there is no valid
+    /// @param preview the epoch that would result from committing the draft, or the current epoch if there is no valid
     ///     draft
-    private List<PlanDocument.Node> nodesOf(FormedCluster shown) {
-        Planning.Plan plan = shown.planning().plan();
+    private List<PlanDocument.Node> nodesOf(FormedCluster preview) {
+        Planning.Plan plan = preview.planning().plan();
         PartitionMap target = plan == null ? formed.partitionMap() : plan.target();
         List<PlanDocument.Node> nodes = new ArrayList<>();
         for (FormedCluster.Member member : formed.members()) {
-            FormedCluster.Member planned = Objects.requireNonNullElse(shown.member(member.node()), member);
+            FormedCluster.Member planned = Objects.requireNonNullElse(preview.member(member.node()), member);
             nodes.add(nodeOf(planned, member.state().name().toLowerCase(Locale.ROOT), target));
         }
         formed.lost().stream()
-                .filter(lost -> formed.partitionMap().names(lost.was().node()))
+                .filter(lost -> formed.partitionMap().involves(lost.was().node()))
                 .forEach(lost -> nodes.add(nodeOf(lost.was(), "lost", target)));
         return nodes;
     }
@@ -97,7 +97,7 @@ final class PlanReport {
                 member.zone(),
                 member.weight(),
                 state,
-                host.isHeard(node),
+                host.isReachable(node),
                 formed.stewards().nodes().contains(node),
                 formed.partitionMap().partitionsOf(node).size(),
                 target.partitionsOf(node).size());
@@ -105,9 +105,9 @@ final class PlanReport {
 
     /// Estimates the effects of the draft: its moves, bytes and duration.
     ///
-    /// @param shown the epoch that would result from committing the draft
-    private PlanDocument.Draft outlookOf(FormedCluster shown) {
-        Planning.Plan plan = Objects.requireNonNull(shown.planning().plan());
+    /// @param preview the epoch that would result from committing the draft
+    private PlanDocument.Draft estimateOf(FormedCluster preview) {
+        Planning.Plan plan = Objects.requireNonNull(preview.planning().plan());
         PartitionMap map = formed.partitionMap();
         Map<NodeId, Integer> copies = new TreeMap<>();
         for (int partition = 0; partition < map.partitions().count(); partition++) {
@@ -135,7 +135,7 @@ final class PlanReport {
                 .filter(change -> Orders.isAnnounced(change) && formed.member(change.name()) == null)
                 .forEach(change -> notes.add(change.name() + " is not counted yet: start it, then commit"));
         if (!plan.rules().equals(formed.rules())) {
-            String reserved = shown.reservedNamespace();
+            String reserved = preview.reservedNamespace();
             if (reserved == null) {
                 notes.add("until the plan ends, reads and writes need the larger of the old and the new quorum");
             } else {
@@ -147,7 +147,7 @@ final class PlanReport {
             notes.addAll(ClusterRules.warningsOf(plan.rules()));
         }
         return new PlanDocument.Draft(
-                wordsOf(formed.planning().draft()),
+                descriptionsOf(formed.planning().draft()),
                 null,
                 Moves.left(map, plan.target()) + replaced,
                 bytes,
@@ -177,7 +177,7 @@ final class PlanReport {
         int left = Moves.left(map, plan.target());
         double movesPerSecond = host.rate().movesPerSecond();
         return new PlanDocument.Progress(
-                wordsOf(plan.changes()),
+                descriptionsOf(plan.changes()),
                 Math.max(left, plan.moves()),
                 left,
                 (int) map.replicaSets().stream()
@@ -194,10 +194,10 @@ final class PlanReport {
     private List<String> waitsOf(Planning.Plan plan, int left) {
         List<String> waits = new ArrayList<>();
         formed.lost().stream()
-                .filter(lost -> !lost.heir().isEmpty() && formed.member(lost.heir()) == null)
-                .forEach(lost -> waits.add("a node " + lost.heir() + " with an empty data directory to start"));
+                .filter(lost -> !lost.replacement().isEmpty() && formed.member(lost.replacement()) == null)
+                .forEach(lost -> waits.add("a node " + lost.replacement() + " with an empty data directory to start"));
         formed.members().stream()
-                .filter(member -> !host.isHeard(member.node()))
+                .filter(member -> !host.isReachable(member.node()))
                 .forEach(member -> waits.add(member.name() + ", which cannot be reached"));
         if (left == 0 && !plan.awaited().isEmpty()) {
             waits.add(plan.awaited().stream()

@@ -25,7 +25,7 @@ public final class Plans implements PlanService {
 
     /// How long drafting a namespace change may search for keys that the change would hide. This search only gives an
     /// early error. The authoritative search runs after the commit.
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final EpochHost host;
     private final PrefixSearch search;
@@ -54,17 +54,17 @@ public final class Plans implements PlanService {
     }
 
     @Override
-    public CompletionStage<PlanDocument> order(String action, List<String> words) {
-        return CompletableFuture.supplyAsync(() -> orderOf(action, words), Thread::startVirtualThread)
-                .thenCompose(host::order)
+    public CompletionStage<PlanDocument> execute(String action, List<String> arguments) {
+        return CompletableFuture.supplyAsync(() -> proposalOf(action, arguments), Thread::startVirtualThread)
+                .thenCompose(host::propose)
                 .thenApplyAsync(_ -> show(), Thread::startVirtualThread);
     }
 
-    private BiFunction<FormedCluster, Viewpoint, FormedCluster> orderOf(String action, List<String> words) {
+    private BiFunction<FormedCluster, Viewpoint, FormedCluster> proposalOf(String action, List<String> arguments) {
         Planning.Kind kind = Planning.Kind.of(action);
-        if (kind == Planning.Kind.NAMESPACE && !words.isEmpty()) {
+        if (kind == Planning.Kind.NAMESPACE && !arguments.isEmpty()) {
             FormedCluster.Rules planned = Objects.requireNonNull(
-                    changesOf(kind, words, host.formed()).getFirst().rules());
+                    changesOf(kind, arguments, host.formed()).getFirst().rules());
             ClusterRules.requireSupport(planned, host.features());
             requireNoKeys(planned);
         }
@@ -76,7 +76,7 @@ public final class Plans implements PlanService {
                 if (kind == null) {
                     throw new PlanRefused("there is no such action; murmur plan --help lists them");
                 }
-                yield (last, viewpoint) -> Orders.draft(last, viewpoint, changesOf(kind, words, last));
+                yield (last, viewpoint) -> Orders.draft(last, viewpoint, changesOf(kind, arguments, last));
             }
         };
     }
@@ -90,7 +90,7 @@ public final class Plans implements PlanService {
             throw new PlanRefused("not all members run a version that can change the protocol of a namespace to or from"
                     + " raft or paxos; upgrade all of them first");
         }
-        long untilNanos = System.nanoTime() + LOOK_NANOS;
+        long untilNanos = System.nanoTime() + SEARCH_NANOS;
         if (search.search(name, () -> System.nanoTime() - untilNanos < 0) == Steps.Prefix.USED) {
             throw new PlanRefused(
                     rules.has(name)
@@ -113,51 +113,51 @@ public final class Plans implements PlanService {
         return rules;
     }
 
-    private static List<Planning.Change> changesOf(Planning.Kind kind, List<String> words, FormedCluster last) {
+    private static List<Planning.Change> changesOf(Planning.Kind kind, List<String> arguments, FormedCluster last) {
         return switch (kind) {
             case JOIN ->
-                (words.isEmpty() ? waiting(last) : words)
+                (arguments.isEmpty() ? waitingNodes(last) : arguments)
                         .stream().map(Plans::joinOf).toList();
             case LEAVE, LOSE ->
-                counted(words, 1, Integer.MAX_VALUE).stream()
+                requireCount(arguments, 1, Integer.MAX_VALUE).stream()
                         .map(name -> new Planning.Change(kind, name, ""))
                         .toList();
             case REPLACE -> {
-                String heir = counted(words, 1, 2).getLast();
+                String replacement = requireCount(arguments, 1, 2).getLast();
                 yield List.of(new Planning.Change(
                         kind,
-                        words.getFirst(),
-                        words.size() == 1 ? "" : addressOf(heir + "=any:1").name()));
+                        arguments.getFirst(),
+                        arguments.size() == 1 ? "" : addressOf(replacement + "=any:1").name()));
             }
             case WEIGHT, ZONE ->
-                List.of(new Planning.Change(kind, counted(words, 2, 2).getFirst(), words.getLast()));
+                List.of(new Planning.Change(kind, requireCount(arguments, 2, 2).getFirst(), arguments.getLast()));
             case ADDRESS -> {
-                NodeAddress address = addressOf(String.join("=", counted(words, 2, 2)));
+                NodeAddress address = addressOf(String.join("=", requireCount(arguments, 2, 2)));
                 yield List.of(new Planning.Change(kind, address.name(), address.target()));
             }
             case REPLICAS -> {
-                String number = counted(words, 1, 1).getFirst();
+                String number = requireCount(arguments, 1, 1).getFirst();
                 yield List.of(new Planning.Change(
                         kind, "", number, changed(last, old -> ClusterRules.withReplicas(old, number))));
             }
             case NAMESPACE -> {
-                List<String> settings = counted(words, 1, Integer.MAX_VALUE).subList(1, words.size());
+                List<String> settings = requireCount(arguments, 1, Integer.MAX_VALUE).subList(1, arguments.size());
                 FormedCluster.Rules rules =
-                        changed(last, old -> ClusterRules.withNamespace(old, words.getFirst(), settings));
-                yield List.of(new Planning.Change(kind, words.getFirst(), String.join(" ", settings), rules));
+                        changed(last, old -> ClusterRules.withNamespace(old, arguments.getFirst(), settings));
+                yield List.of(new Planning.Change(kind, arguments.getFirst(), String.join(" ", settings), rules));
             }
             case BALANCE -> List.of(new Planning.Change(kind, "", ""));
         };
     }
 
-    private static List<String> counted(List<String> words, int least, int most) {
-        if (words.size() < least || words.size() > most) {
+    private static List<String> requireCount(List<String> arguments, int least, int most) {
+        if (arguments.size() < least || arguments.size() > most) {
             throw new PlanRefused("this action takes other arguments; murmur plan --help shows them");
         }
-        return words;
+        return arguments;
     }
 
-    private static List<String> waiting(FormedCluster last) {
+    private static List<String> waitingNodes(FormedCluster last) {
         List<String> names = last.members().stream()
                 .filter(member -> member.state() == FormedCluster.State.WAITING)
                 .map(FormedCluster.Member::name)
@@ -170,11 +170,11 @@ public final class Plans implements PlanService {
         return names;
     }
 
-    private static Planning.Change joinOf(String word) {
-        if (!word.contains("=")) {
-            return new Planning.Change(Planning.Kind.JOIN, word, "");
+    private static Planning.Change joinOf(String argument) {
+        if (!argument.contains("=")) {
+            return new Planning.Change(Planning.Kind.JOIN, argument, "");
         }
-        NodeAddress address = addressOf(word);
+        NodeAddress address = addressOf(argument);
         return new Planning.Change(Planning.Kind.JOIN, address.name(), address.target());
     }
 

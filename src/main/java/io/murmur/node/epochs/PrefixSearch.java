@@ -22,7 +22,7 @@ public final class PrefixSearch {
 
     private static final int PAGE_KEYS = 1_000;
     private static final long PAGE_MILLIS = 5_000;
-    private static final long AGAIN_MILLIS = 1_000;
+    private static final long RETRY_MILLIS = 1_000;
 
     private final ClientOperations operations;
     private final NamespaceSource namespaces;
@@ -57,24 +57,24 @@ public final class PrefixSearch {
                 || (search.found().isDone() && search.found().join() == Steps.Prefix.UNKNOWN)) {
             boolean isFirst = search == null || search.plan() != plan;
             Executor later = CompletableFuture.delayedExecutor(
-                    isFirst ? commandMillis : AGAIN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+                    isFirst ? commandMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
             search = new Search(plan, CompletableFuture.supplyAsync(() -> search(name, () -> true), later));
             last = search;
         }
         return search.found().getNow(Steps.Prefix.UNKNOWN);
     }
 
-    /// Scans all keys for a key of the namespace, for as long as `goesOn` returns true. Blocks.
-    Steps.Prefix search(String name, BooleanSupplier goesOn) {
+    /// Scans all keys for a key of the namespace, for as long as `shouldContinue` returns true. Blocks.
+    Steps.Prefix search(String name, BooleanSupplier shouldContinue) {
         Namespaces reserving = namespaces.current().changing(name);
         for (int at = 0; at < partitions * databases.getAsInt(); at++) {
             Outcome page = new Outcome.Listed(List.of(), 0, false);
             while (page instanceof Outcome.Listed(_, var from, var isLast) && !isLast) {
-                CompletableFuture<Outcome> answer = new CompletableFuture<>();
+                CompletableFuture<Outcome> reply = new CompletableFuture<>();
                 var list = new ClientOperation.List(at % partitions, from, PAGE_KEYS, at / partitions);
-                operations.submit(list, PAGE_MILLIS, (outcome, _) -> answer.complete(outcome));
-                page = answer.join();
-                if (!(page instanceof Outcome.Listed(var keys, _, _)) || !goesOn.getAsBoolean()) {
+                operations.submit(list, PAGE_MILLIS, (outcome, _) -> reply.complete(outcome));
+                page = reply.join();
+                if (!(page instanceof Outcome.Listed(var keys, _, _)) || !shouldContinue.getAsBoolean()) {
                     return Steps.Prefix.UNKNOWN;
                 } else if (keys.stream().anyMatch(reserving::isReserved)) {
                     return Steps.Prefix.USED;

@@ -29,47 +29,47 @@ public final class NodeReplacement {
     private final DataDirectory dataDirectory;
     private final String name;
     private final Peer self;
-    private final Runnable beginAnew;
+    private final Runnable restart;
     private final AtomicBoolean done = new AtomicBoolean();
 
     /// Creates the replacement for this node's data directory. Nothing happens until a recovery permits the
     /// replacement.
     ///
     /// @param name the name of this node
-    /// @param beginAnew restarts this node
-    public NodeReplacement(DataDirectory dataDirectory, String name, Peer self, Runnable beginAnew) {
+    /// @param restart restarts this node
+    public NodeReplacement(DataDirectory dataDirectory, String name, Peer self, Runnable restart) {
         this.dataDirectory = dataDirectory;
         this.name = name;
         this.self = self;
-        this.beginAnew = beginAnew;
+        this.restart = restart;
     }
 
     /// Takes the place of the lost data directory if the reported recovery permits it.
-    void consider(Recovery told) {
+    void replaceIfPermitted(Recovery recovery) {
         try {
             BootstrapPhase phase = new BootstrapFile(dataDirectory.file(BootstrapFile.NAME))
                     .read(name, self.node())
                     .phase();
             if (phase instanceof BootstrapPhase.Barred(var cluster, var missing)
-                    && cluster.equals(told.cluster())
-                    && told.isVacant(missing)
+                    && cluster.equals(recovery.cluster())
+                    && recovery.isVacant(missing)
                     && done.compareAndSet(false, true)) {
-                takePlaceOf(missing, told);
+                takePlaceOf(missing, recovery);
             }
         } catch (IOException failed) {
             LOG.error("This node cannot take the place of a lost data directory: {}", failed.getMessage());
         }
     }
 
-    private void takePlaceOf(NodeId missing, Recovery told) throws IOException {
+    private void takePlaceOf(NodeId missing, Recovery recovery) throws IOException {
         long incarnation =
-                dataDirectory.takePlaceOf(missing, fresh -> new RecoveryFile(fresh, told).keepIn(dataDirectory));
+                dataDirectory.takePlaceOf(missing, fresh -> new RecoveryFile(fresh, recovery).storeIn(dataDirectory));
         LOG.warn(
                 "The data directory of node {} was declared lost: this empty directory takes its place with the id {}"
                         + " (incarnation {})",
                 name,
                 missing,
                 Long.toHexString(incarnation));
-        beginAnew.run();
+        restart.run();
     }
 }

@@ -24,9 +24,9 @@ record RecoveryFile(long filledAs, Recovery recovery) {
     /// @throws IOException if the file cannot be read. The node then does not know which data directories were
     ///     declared lost.
     static RecoveryFile read(DataDirectory dataDirectory, ClusterId cluster) throws IOException {
-        byte[] kept;
+        byte[] stored;
         try {
-            kept = dataDirectory.file(NAME).read();
+            stored = dataDirectory.file(NAME).read();
         } catch (DurableFile.CorruptFile corrupt) {
             throw new IOException(
                     corrupt.getMessage() + ". The file records which data directories were declared lost (murmur recover)."
@@ -34,11 +34,11 @@ record RecoveryFile(long filledAs, Recovery recovery) {
                     corrupt);
         }
         RecoveryFile none = new RecoveryFile(0, Recovery.none(cluster));
-        if (kept == null) {
+        if (stored == null) {
             return none;
         }
         try {
-            BytesReader in = new BytesReader(kept);
+            BytesReader in = new BytesReader(stored);
             int format = in.u8();
             if (format != FORMAT) {
                 throw new MalformedBytes("its format is " + format);
@@ -54,7 +54,7 @@ record RecoveryFile(long filledAs, Recovery recovery) {
     }
 
     /// Stores the recovery. It is durable when this method returns.
-    void keepIn(DataDirectory dataDirectory) throws IOException {
+    void storeIn(DataDirectory dataDirectory) throws IOException {
         BytesWriter out = new BytesWriter(256).u8(FORMAT).i64(filledAs);
         recovery.writeTo(out);
         dataDirectory.file(NAME).write(out.toByteArray());

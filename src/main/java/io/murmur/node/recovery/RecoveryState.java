@@ -35,10 +35,10 @@ public final class RecoveryState {
     public interface Replicas {
 
         /// Allows the replicas to be refilled from the given nodes, because all other data directories are lost.
-        void recover(Set<NodeId> left);
+        void recover(Set<NodeId> survivors);
 
         /// Reports that the recovery with the given surviving nodes has refilled the replicas.
-        void recovered(Set<NodeId> left);
+        void recovered(Set<NodeId> survivors);
 
         /// Returns whether all replicas have their data again.
         boolean isRebuilt();
@@ -80,16 +80,16 @@ public final class RecoveryState {
     /// @throws IOException if the stored recovery cannot be read
     public synchronized void belongTo(ClusterId cluster, Replicas own, BooleanSupplier isEmpty) throws IOException {
         holdsNothing = isEmpty;
-        RecoveryFile kept = RecoveryFile.read(dataDirectory, cluster);
-        filledAs = kept.filledAs();
+        RecoveryFile stored = RecoveryFile.read(dataDirectory, cluster);
+        filledAs = stored.filledAs();
         replicas = own;
         isRestored = dataDirectory.isRebuilding() && !isFilling();
         if (filledAs == self.incarnation()) {
-            own.recover(kept.recovery().named().keySet());
-        } else if (!kept.recovery().isNone()) {
-            own.recovered(kept.recovery().named().keySet());
+            own.recover(stored.recovery().named().keySet());
+        } else if (!stored.recovery().isNone()) {
+            own.recovered(stored.recovery().named().keySet());
         }
-        ledger = new RecoveryLedger(self.node(), self.incarnation(), kept.recovery(), Safeguards.ALL);
+        ledger = new RecoveryLedger(self.node(), self.incarnation(), stored.recovery(), Safeguards.ALL);
     }
 
     /// Returns the recovery that this node reports with each heartbeat, or null while the node is not a member of any
@@ -124,9 +124,9 @@ public final class RecoveryState {
     /// Records which members can bring a restored data directory up to date.
     ///
     /// @param sharesData whether a member has replicas of this node's partitions
-    public synchronized void noteMembers(MembershipView view, Predicate<NodeId> sharesData) {
+    public synchronized void recordMembers(MembershipView view, Predicate<NodeId> sharesData) {
         if (isRestored && dataDirectory.isRebuilding()) {
-            history.meet(
+            history.recordContact(
                     view.members().stream()
                             .filter(member -> member.answers() && sharesData.test(member.node()))
                             .map(MemberView::name)
@@ -150,15 +150,15 @@ public final class RecoveryState {
     }
 
     /// Handles the recovery that another node has reported.
-    public synchronized void hear(Peer from, Recovery told) {
+    public synchronized void hear(Peer from, Recovery reported) {
         if (ledger == null) {
-            replacement.consider(told);
+            replacement.replaceIfPermitted(reported);
             return;
         }
-        switch (ledger.hear(
-                from.node(), from.incarnation(), told, dataDirectory.isRebuilding() || holdsNothing.getAsBoolean())) {
+        switch (ledger.receive(
+                from.node(), from.incarnation(), reported, dataDirectory.isRebuilding() || holdsNothing.getAsBoolean())) {
             case Finding.Nothing _ -> {}
-            case Finding.News(var recovery) -> keep(recovery);
+            case Finding.News(var recovery) -> adopt(recovery);
             case Finding.Lost _ ->
                 stop.accept("an operator has declared this data directory lost (murmur recover), and the cluster has"
                 + " continued without it");
@@ -178,7 +178,7 @@ public final class RecoveryState {
     }
 
     /// Persists `recovery`, and only then lets the heartbeats report it to other nodes.
-    synchronized void keep(Recovery recovery) {
+    synchronized void adopt(Recovery recovery) {
         RecoveryLedger known = ledger;
         if (known == null) {
             return;
@@ -191,7 +191,7 @@ public final class RecoveryState {
         if (!store(isNew ? filling : filledAs, recovery)) {
             return;
         }
-        known.keep(recovery);
+        known.adopt(recovery);
         if (isNew && !fills) {
             Objects.requireNonNull(replicas).recovered(recovery.named().keySet());
         } else if (isNew) {
@@ -209,7 +209,7 @@ public final class RecoveryState {
 
     private boolean store(long filling, Recovery recovery) {
         try {
-            new RecoveryFile(filling, recovery).keepIn(dataDirectory);
+            new RecoveryFile(filling, recovery).storeIn(dataDirectory);
             filledAs = filling;
             return true;
         } catch (IOException failed) {

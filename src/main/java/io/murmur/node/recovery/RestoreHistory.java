@@ -26,9 +26,9 @@ final class RestoreHistory {
     ///
     /// @param incarnation the incarnation of the restored data directory
     /// @param wallMillis the time at which a node was last added to `names`
-    private record Met(long incarnation, long wallMillis, List<String> names) {
+    private record Contacts(long incarnation, long wallMillis, List<String> names) {
 
-        static final Met NOBODY = new Met(0, 0, List.of());
+        static final Contacts NONE = new Contacts(0, 0, List.of());
 
         byte[] encode() {
             BytesWriter out = new BytesWriter(64).u8(FORMAT).i64(incarnation).i64(wallMillis);
@@ -37,7 +37,7 @@ final class RestoreHistory {
             return out.toByteArray();
         }
 
-        static Met decode(byte[] bytes) {
+        static Contacts decode(byte[] bytes) {
             BytesReader in = new BytesReader(bytes);
             int format = in.u8();
             if (format != FORMAT) {
@@ -50,46 +50,46 @@ final class RestoreHistory {
                 names.add(Texts.read(in));
             }
             in.expectEnd();
-            return new Met(incarnation, wallMillis, names);
+            return new Contacts(incarnation, wallMillis, names);
         }
     }
 
-    private final StateFile<Met> file;
+    private final StateFile<Contacts> file;
     private final long incarnation;
-    private Met met;
+    private Contacts contacts;
 
     RestoreHistory(DataDirectory dataDirectory) {
         this.file = new StateFile<>(
                 dataDirectory.file(NAME),
                 new StateFile.Form<>(
-                        Met.NOBODY,
-                        Met::encode,
-                        Met::decode,
+                        Contacts.NONE,
+                        Contacts::encode,
+                        Contacts::decode,
                         "murmur recover cannot tell whether a restored copy was superseded"));
         this.incarnation = dataDirectory.identity().incarnation();
-        Met kept = file.read();
-        this.met = kept.incarnation() == incarnation ? kept : Met.NOBODY;
+        Contacts stored = file.read();
+        this.contacts = stored.incarnation() == incarnation ? stored : Contacts.NONE;
     }
 
     /// Records that the given nodes hold current data and can send it to this node.
-    synchronized void meet(List<String> names, long wallMillis) {
-        Set<String> all = new TreeSet<>(met.names());
+    synchronized void recordContact(List<String> names, long wallMillis) {
+        Set<String> all = new TreeSet<>(contacts.names());
         if (all.addAll(names)) {
-            met = new Met(incarnation, wallMillis, List.copyOf(all));
-            file.keep(met);
+            contacts = new Contacts(incarnation, wallMillis, List.copyOf(all));
+            file.keep(contacts);
         }
     }
 
     /// Clears the history, because an operator has chosen to continue with the current content of the data directory.
     synchronized void forget() {
-        if (!met.names().isEmpty()) {
-            met = Met.NOBODY;
-            file.keep(met);
+        if (!contacts.names().isEmpty()) {
+            contacts = Contacts.NONE;
+            file.keep(contacts);
         }
     }
 
     /// Returns the nodes whose data has superseded a recent restore.
     synchronized List<String> supersededBy(long wallMillis) {
-        return wallMillis - met.wallMillis() < RECENT_MILLIS ? met.names() : List.of();
+        return wallMillis - contacts.wallMillis() < RECENT_MILLIS ? contacts.names() : List.of();
     }
 }

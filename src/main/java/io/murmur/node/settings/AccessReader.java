@@ -8,7 +8,7 @@ import io.murmur.access.Users;
 import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.node.configuration.MissingVariable;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.resp.CommandTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,7 +39,7 @@ public final class AccessReader {
     /// Reads the access settings. The result must not be used if problems were recorded.
     ///
     /// @param access the settings below `murmur.access`
-    static AccessSettings read(Readings access) {
+    static AccessSettings read(ConfigReader access) {
         Map<String, Boolean> words = new LinkedHashMap<>();
         words.put("true", true);
         words.put("false", false);
@@ -49,17 +49,17 @@ public final class AccessReader {
     /// Reads the configured users. The user `default` is included only if at least one of its keys is set.
     ///
     /// @param users the settings below `murmur.access.users`
-    static List<ConfiguredUser> users(Readings users) {
+    static List<ConfiguredUser> users(ConfigReader users) {
         List<ConfiguredUser> found = new ArrayList<>();
         for (String name : users.blocks()) {
-            Readings one = users.at(ConfigUtil.joinPath(name), User.DEFAULT);
+            ConfigReader userConfig = users.at(ConfigUtil.joinPath(name), User.DEFAULT);
             boolean isDefault = name.equals(User.DEFAULT);
             if (users.missingAt(ConfigUtil.joinPath(name)) != null) {
                 users.refuse(ConfigUtil.joinPath(name), "a block with a password");
-            } else if (!isDefault && !one.isSet(RULES)) {
-                one.refuse(RULES, "what the user may do, such as \"~app:* +@read\"");
-            } else if (!isDefault || KEYS.stream().anyMatch(key -> one.isSet(key) || one.missingAt(key) != null)) {
-                found.add(readOne(one, name));
+            } else if (!isDefault && !userConfig.isSet(RULES)) {
+                userConfig.refuse(RULES, "what the user may do, such as \"~app:* +@read\"");
+            } else if (!isDefault || KEYS.stream().anyMatch(key -> userConfig.isSet(key) || userConfig.missingAt(key) != null)) {
+                found.add(readOne(userConfig, name));
             }
         }
         if (!found.isEmpty()) {
@@ -74,56 +74,56 @@ public final class AccessReader {
     /// A user is rejected if its only password is an unset variable, because the node would otherwise serve
     /// everybody. The user `default` is also rejected if its rules are an unset variable, because without rules it
     /// has all permissions.
-    private static ConfiguredUser readOne(Readings one, String name) {
+    private static ConfiguredUser readOne(ConfigReader userConfig, String name) {
         List<String> words = new ArrayList<>();
         words.add("on");
-        if (one.isSet(RULES)) {
+        if (userConfig.isSet(RULES)) {
             words.addAll(List.of(
-                    one.text(RULES, "rules as ACL SETUSER takes them").trim().split("\\s+")));
-        } else if (one.missingAt(RULES) != null) {
-            one.refuse(RULES, "rules as ACL SETUSER takes them, or left out");
+                    userConfig.text(RULES, "rules as ACL SETUSER takes them").trim().split("\\s+")));
+        } else if (userConfig.missingAt(RULES) != null) {
+            userConfig.refuse(RULES, "rules as ACL SETUSER takes them, or left out");
         } else if (name.equals(User.DEFAULT)) {
             words.addAll(List.of("nopass", "~*", "&*", "+@all"));
         }
         List<String> passwords = new ArrayList<>();
-        if (one.isSet(PASSWORD)) {
-            passwords.add(one.text(PASSWORD, "a password that is not empty"));
+        if (userConfig.isSet(PASSWORD)) {
+            passwords.add(userConfig.text(PASSWORD, "a password that is not empty"));
         }
-        if (one.isSet(PASSWORDS)) {
-            List<String> several = one.texts(PASSWORDS, "a list of passwords");
+        if (userConfig.isSet(PASSWORDS)) {
+            List<String> several = userConfig.texts(PASSWORDS, "a list of passwords");
             if (several.contains("")) {
-                one.refuse(PASSWORDS, "a list of passwords, none of them empty");
+                userConfig.refuse(PASSWORDS, "a list of passwords, none of them empty");
             }
             passwords.addAll(several);
         }
-        MissingVariable variable = missingPassword(one);
+        MissingVariable variable = missingPassword(userConfig);
         if (variable != null && (passwords.isEmpty() || variable.effect() == MissingVariable.Effect.TEXT)) {
-            one.refuse(variable.isAt(one.pathOf(PASSWORD)) ? PASSWORD : PASSWORDS, "a password, or left out");
-        } else if (passwords.isEmpty() && words.stream().noneMatch(AccessReader::settlesPassword)) {
-            one.refuse(PASSWORD, "a password, or rules must say nopass or off");
+            userConfig.refuse(variable.isAt(userConfig.pathOf(PASSWORD)) ? PASSWORD : PASSWORDS, "a password, or left out");
+        } else if (passwords.isEmpty() && words.stream().noneMatch(AccessReader::makesPasswordOptional)) {
+            userConfig.refuse(PASSWORD, "a password, or rules must say nopass or off");
         }
         passwords.forEach(password -> words.add(ConfiguredUser.isHash(password) ? password : ">" + password));
-        return new ConfiguredUser(name, words, limits(one));
+        return new ConfiguredUser(name, words, limits(userConfig));
     }
 
-    private static @Nullable MissingVariable missingPassword(Readings one) {
-        MissingVariable variable = one.missingAt(PASSWORD);
-        return variable == null ? one.missingAt(PASSWORDS) : variable;
+    private static @Nullable MissingVariable missingPassword(ConfigReader userConfig) {
+        MissingVariable variable = userConfig.missingAt(PASSWORD);
+        return variable == null ? userConfig.missingAt(PASSWORDS) : variable;
     }
 
-    private static UserLimits limits(Readings one) {
+    private static UserLimits limits(ConfigReader userConfig) {
         return new UserLimits(
-                one.isSet(CONNECTIONS) ? one.whole(CONNECTIONS, 1, 1_000_000) : UserLimits.NONE.connectionsMax(),
-                one.isSet(COMMANDS) ? one.whole(COMMANDS, 1, 1_000_000) : UserLimits.NONE.commandsMax(),
-                one.isSet(BYTES) ? one.size(BYTES, KIB, TIB) : UserLimits.NONE.bytesMax());
+                userConfig.isSet(CONNECTIONS) ? userConfig.integer(CONNECTIONS, 1, 1_000_000) : UserLimits.NONE.connectionsMax(),
+                userConfig.isSet(COMMANDS) ? userConfig.integer(COMMANDS, 1, 1_000_000) : UserLimits.NONE.commandsMax(),
+                userConfig.isSet(BYTES) ? userConfig.size(BYTES, KIB, TIB) : UserLimits.NONE.bytesMax());
     }
 
     /// Returns whether a rule makes a separate password setting unnecessary.
-    private static boolean settlesPassword(String rule) {
+    private static boolean makesPasswordOptional(String rule) {
         return rule.equals("nopass") || rule.equals("off") || rule.startsWith("#") || rule.startsWith(">");
     }
 
-    private static void check(List<ConfiguredUser> found, Readings users) {
+    private static void check(List<ConfiguredUser> found, ConfigReader users) {
         CommandTable commands;
         try {
             commands = Users.readCommands();
@@ -133,8 +133,8 @@ public final class AccessReader {
         for (ConfiguredUser user : found) {
             try {
                 user.check(commands);
-            } catch (MalformedBytes fault) {
-                users.problems().add(users.pathOf(ConfigUtil.joinPath(user.name())) + ": " + fault.getMessage());
+            } catch (MalformedBytes invalid) {
+                users.problems().add(users.pathOf(ConfigUtil.joinPath(user.name())) + ": " + invalid.getMessage());
             }
         }
     }

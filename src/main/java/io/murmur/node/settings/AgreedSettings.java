@@ -40,7 +40,7 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
                 .toList();
         for (TermsDifference difference : TermsDifference.inSettings(configured, formed)) {
             if (edited.contains(difference.key()) && configured.nodes().contains(self)) {
-                overruled.add(sentence(difference));
+                overruled.add(messageFor(difference));
             }
         }
         return new AgreedSettings(ClusterRules.inForce(formed), overruled);
@@ -61,7 +61,7 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
         }
     }
 
-    private static String sentence(TermsDifference difference) {
+    private static String messageFor(TermsDifference difference) {
         String key = difference.key();
         if (difference.there().equals(TermsDifference.NOT_SET)) {
             return key + " has no effect, since the cluster was formed without it: its keys use"

@@ -2,7 +2,7 @@ package io.murmur.node.settings;
 
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.server.redis.RedisServerSettings.SinglePort;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,11 +24,11 @@ final class ClusterReader {
     private static final String JOIN_TOKEN = "join-token";
     private static final String TOKEN_FORM = "a word of at most 255 ASCII characters, as murmur plan token prints it";
     /// The plain port for configurations that do not set `murmur.ports.single`, such as those of earlier versions.
-    private static final SinglePort SINGLE_USUALLY = new SinglePort(7378, false);
+    private static final SinglePort DEFAULT_SINGLE_PORT = new SinglePort(7378, false);
 
-    private final Readings cluster;
-    private final Readings node;
-    private final Readings ports;
+    private final ConfigReader cluster;
+    private final ConfigReader node;
+    private final ConfigReader ports;
     private final Path base;
     private final List<NodeAddress> addresses;
     private final String joinToken;
@@ -41,7 +41,7 @@ final class ClusterReader {
     ///
     /// @param all the settings below `murmur`
     /// @param base the directory against which relative paths are resolved
-    ClusterReader(Readings all, Path base) {
+    ClusterReader(ConfigReader all, Path base) {
         this.base = base;
         cluster = all.at("cluster");
         node = all.at("node");
@@ -61,11 +61,11 @@ final class ClusterReader {
         for (String text : texts) {
             NodeAddress address = NodeAddress.parse(text);
             if (address == null) {
-                complain("has \"" + text + "\"; each node must be " + NodeAddress.FORM);
+                addNodesProblem("has \"" + text + "\"; each node must be " + NodeAddress.FORM);
             } else if (found.stream().anyMatch(other -> other.name().equals(address.name()))) {
-                complain("has " + address.name() + " twice; each name must be unique");
+                addNodesProblem("has " + address.name() + " twice; each name must be unique");
             } else if (found.stream().anyMatch(address::isAt)) {
-                complain("has two nodes at " + address.target() + "; each needs an address of its own");
+                addNodesProblem("has two nodes at " + address.target() + "; each needs an address of its own");
             } else {
                 found.add(address);
                 requireReachable(address, texts.size() == 1);
@@ -81,16 +81,16 @@ final class ClusterReader {
     private void requireReachable(NodeAddress address, boolean alone) {
         String flaw = HostName.flaw(address.host(), alone);
         if (flaw != null) {
-            complain("has " + address + ", but " + address.host() + " " + flaw);
+            addNodesProblem("has " + address + ", but " + address.host() + " " + flaw);
         }
     }
 
-    private void complain(String what) {
-        cluster.problems().add(cluster.pathOf(NODES) + " " + what);
+    private void addNodesProblem(String problem) {
+        cluster.problems().add(cluster.pathOf(NODES) + " " + problem);
     }
 
     int replicas() {
-        return cluster.whole("replicas", 1, REPLICAS_MAX);
+        return cluster.integer("replicas", 1, REPLICAS_MAX);
     }
 
     /// Reads the settings of the cluster. Returns null if they have problems.
@@ -99,7 +99,7 @@ final class ClusterReader {
     @Nullable
     ClusterSettings cluster(int replicas, String settings) {
         int before = cluster.problems().count();
-        int partitions = cluster.whole("partitions", 1, PARTITIONS_MAX);
+        int partitions = cluster.integer("partitions", 1, PARTITIONS_MAX);
         List<String> leftOut = cluster.texts("dangerously-form-without", "a list of names of murmur.cluster.nodes");
         boolean joinsAtOnce = cluster.choice("join-at-once", NamespaceReader.SWITCHES);
         if (addresses.isEmpty() || cluster.problems().count() > before) {
@@ -125,12 +125,12 @@ final class ClusterReader {
     /// recorded.
     NodePlace place() {
         String bind = node.text("bind", "an address of this machine, such as 127.0.0.1, or 0.0.0.0 for all");
-        int redis = ports.whole("redis", 0, PORT_MAX);
-        int http = ports.whole("http", 0, PORT_MAX);
-        int internal = ports.whole("internal", 1, PORT_MAX);
-        int links = ports.whole("links", 0, PORT_MAX);
+        int redis = ports.integer("redis", 0, PORT_MAX);
+        int http = ports.integer("http", 0, PORT_MAX);
+        int internal = ports.integer("internal", 1, PORT_MAX);
+        int links = ports.integer("links", 0, PORT_MAX);
         SinglePort single =
-                ports.valueOf(SINGLE) == null ? SINGLE_USUALLY : new SinglePort(ports.whole(SINGLE, 0, PORT_MAX), true);
+                ports.valueOf(SINGLE) == null ? DEFAULT_SINGLE_PORT : new SinglePort(ports.integer(SINGLE, 0, PORT_MAX), true);
         checkDistinct(redis, single, http, internal, links);
         NodePlace.BehindProxy proxied = behindProxy(links);
         DataLocation data = DataLocation.read(node, base);
@@ -152,9 +152,9 @@ final class ClusterReader {
     }
 
     private NodePlace.BehindProxy behindProxy(int links) {
-        Readings inner = ports.at("behind-proxy");
+        ConfigReader inner = ports.at("behind-proxy");
         var proxied =
-                new NodePlace.BehindProxy(inner.whole("internal", 0, PORT_MAX), inner.whole("links", 0, PORT_MAX));
+                new NodePlace.BehindProxy(inner.integer("internal", 0, PORT_MAX), inner.integer("links", 0, PORT_MAX));
         if (proxied.links() != 0 && links == 0) {
             ports.refuse("links", "the port of the proxy, since murmur.ports.behind-proxy.links is set");
         }
@@ -202,7 +202,7 @@ final class ClusterReader {
         } else if (flaw != null) {
             node.problems().add("murmur.node.host is " + host + ", which " + flaw);
         } else if (own != null && addresses.stream().anyMatch(own::isAt)) {
-            complain("has another node at " + own.target() + "; each needs an address of its own");
+            addNodesProblem("has another node at " + own.target() + "; each needs an address of its own");
         }
         return own;
     }

@@ -18,7 +18,7 @@ import io.murmur.machine.dialogue.Quorums;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.Problems;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -96,10 +96,10 @@ public final class ClusterRules {
     /// the text stays readable for earlier versions.
     private static String withGroupRanges(String canonical, List<Integer> ranges) {
         String[] texts = canonical.split(" ", -1);
-        for (int place = 0; place < texts.length; place++) {
-            if (ranges.get(place) != place) {
-                texts[place] =
-                        texts[place].replace("}", "," + SettingsText.GROUP_RANGE + "=" + ranges.get(place) + "}");
+        for (int index = 0; index < texts.length; index++) {
+            if (ranges.get(index) != index) {
+                texts[index] =
+                        texts[index].replace("}", "," + SettingsText.GROUP_RANGE + "=" + ranges.get(index) + "}");
             }
         }
         return String.join(" ", texts);
@@ -131,7 +131,7 @@ public final class ClusterRules {
                         + ", which this version does not know; start a later version");
             }
         }));
-        Readings all = Readings.of(ConfigFactory.parseMap(values, "the plan"), reference, problems)
+        ConfigReader all = ConfigReader.of(ConfigFactory.parseMap(values, "the plan"), reference, problems)
                 .at(ConfigurationFile.ROOT);
         List<String> named = texts.keySet().stream()
                 .filter(name -> !name.equals(NamespaceReader.DEFAULT))

@@ -1,7 +1,7 @@
 package io.murmur.node.settings;
 
 import io.murmur.node.configuration.MissingVariable;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public record DataLocation(Path path, @Nullable Path former) {
     ///
     /// @param node the settings below `murmur.node`
     /// @param base the directory of the configuration file
-    static DataLocation read(Readings node, Path base) {
+    static DataLocation read(ConfigReader node, Path base) {
         String text = node.text(KEY, ALLOWED);
         if (text.isEmpty()) {
             return NONE;
@@ -40,7 +40,7 @@ public record DataLocation(Path path, @Nullable Path former) {
             Path written = Path.of(text);
             String flaw = flaw(text);
             if (flaw != null) {
-                node.refuse(KEY, ALLOWED + ", " + flaw + madeBefore(written));
+                node.refuse(KEY, ALLOWED + ", " + flaw + literalDirectoryHint(written));
                 return NONE;
             }
             Path path = base.resolve(written).toAbsolutePath().normalize();
@@ -67,7 +67,7 @@ public record DataLocation(Path path, @Nullable Path former) {
 
     /// Returns a hint about the directory that an earlier version may have created by taking the path literally.
     /// Returns an empty string if that directory does not exist.
-    private static String madeBefore(Path written) {
+    private static String literalDirectoryHint(Path written) {
         return Files.isDirectory(written)
                 ? ". An earlier start used the directory " + written.toAbsolutePath() + ": move that directory first"
                 : "";

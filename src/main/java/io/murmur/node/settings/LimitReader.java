@@ -10,7 +10,7 @@ import io.murmur.leaderless.operation.ReplicationLimits;
 import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.machine.Safeguards;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.storage.rocks.StorageSettings;
 import io.murmur.wire.FrameLimits;
@@ -35,15 +35,15 @@ final class LimitReader {
     private static final Map<String, LogSettings.Format> FORMATS = formats();
     private static final Map<String, LogSettings.Level> LEVELS = levels();
 
-    private final Readings all;
+    private final ConfigReader all;
 
     /// @param all the settings below `murmur`
-    LimitReader(Readings all) {
+    LimitReader(ConfigReader all) {
         this.all = all;
     }
 
     StorageSettings storage() {
-        Readings storage = all.at("storage");
+        ConfigReader storage = all.at("storage");
         long cache = storage.size("cache", 8 * MIB, TIB);
         long memtables = storage.size("memtables", 4 * MIB, TIB);
         if (memtables > cache) {
@@ -54,14 +54,14 @@ final class LimitReader {
                 memtables,
                 storage.size("log-max", 16 * MIB, TIB),
                 storage.size("reserve", MIB, TIB),
-                storage.whole("queue-max", 16, 1 << 20));
+                storage.integer("queue-max", 16, 1 << 20));
     }
 
     /// Reads the settings of the HTTP server. Returns null if there is no address to bind.
     @Nullable
     HttpServerSettings http(NodePlace place) {
-        Readings http = all.at("http");
-        int connectionsMax = http.whole("connections-max", 1, 65_535);
+        ConfigReader http = all.at("http");
+        int connectionsMax = http.integer("connections-max", 1, 65_535);
         long idle = http.millis("idle-timeout", SECOND, HOUR);
         String allowed = "a list of host names without scheme, port or wildcard, such as [\"db.example.org\"]";
         List<String> hosts = new ArrayList<>(http.texts("browser-hosts", allowed));
@@ -76,19 +76,19 @@ final class LimitReader {
     }
 
     int lanes() {
-        return all.at("storage").whole("lanes", 1, LANES_MAX);
+        return all.at("storage").integer("lanes", 1, LANES_MAX);
     }
 
     ReplicaActorSettings replicaActors() {
-        Readings replica = all.at("replica");
+        ConfigReader replica = all.at("replica");
         return new ReplicaActorSettings(
-                replica.whole("readers", 1, LANES_MAX),
-                replica.whole("waiting-max", 16, 1 << 20),
-                replica.whole("snapshot-every", 10, MILLION));
+                replica.integer("readers", 1, LANES_MAX),
+                replica.integer("waiting-max", 16, 1 << 20),
+                replica.integer("snapshot-every", 10, MILLION));
     }
 
     MembershipSettings membership() {
-        Readings membership = all.at("membership");
+        ConfigReader membership = all.at("membership");
         long heartbeat = membership.millis("heartbeat-interval", 10, MINUTE);
         long unreachable = membership.millis("unreachable-after", 100, 10 * MINUTE);
         if (unreachable < MembershipLimits.HEARTBEATS_PER_SILENCE_MIN * heartbeat) {
@@ -106,65 +106,65 @@ final class LimitReader {
     }
 
     ReplicaLimits replica(MembershipSettings membership) {
-        Readings replica = all.at("replica");
+        ConfigReader replica = all.at("replica");
         return new ReplicaLimits(
-                replica.whole("lease-size", 16, MILLION),
-                replica.whole("operation-window", 1, 1 << 16),
-                replica.whole("siblings-max", 1, 1_000),
+                replica.integer("lease-size", 16, MILLION),
+                replica.integer("operation-window", 1, 1 << 16),
+                replica.integer("siblings-max", 1, 1_000),
                 membership.clockGuardMillis(),
-                replica.whole("elements-max", 1, 10_000));
+                replica.integer("elements-max", 1, 10_000));
     }
 
     CoordinatorSettings coordinator() {
-        Readings coordinator = all.at("coordinator");
+        ConfigReader coordinator = all.at("coordinator");
         ReplicationLimits limits = new ReplicationLimits(
-                coordinator.whole("in-flight-max", 1, ReplicationLimits.IN_FLIGHT_MAX),
+                coordinator.integer("in-flight-max", 1, ReplicationLimits.IN_FLIGHT_MAX),
                 coordinator.millis("tick", 1, SECOND),
                 coordinator.millis("resend-after", 1, MINUTE),
                 coordinator.millis("hedge-after", 1, MINUTE),
                 (int) coordinator.size("whole-object-max", 0, 128 * KIB),
-                coordinator.whole("void-attempts-max", 1, 100_000),
+                coordinator.integer("void-attempts-max", 1, 100_000),
                 (int) coordinator.size("change-saves-min", 0, 16 * MIB),
                 coordinator.size("read-bytes-max", MIB, 1024L * 1024 * MIB));
         return new CoordinatorSettings(limits, Safeguards.ALL);
     }
 
     int coordinators() {
-        return all.at("coordinator").whole("count", 1, Coordinators.COUNT_MAX);
+        return all.at("coordinator").integer("count", 1, Coordinators.COUNT_MAX);
     }
 
     ExchangeSettings exchange() {
-        Readings exchange = all.at("exchange");
-        ExchangeSettings usual = ExchangeSettings.DEFAULT;
+        ConfigReader exchange = all.at("exchange");
+        ExchangeSettings defaults = ExchangeSettings.DEFAULT;
         return new ExchangeSettings(
                 exchange.millis("interval", 10, HOUR),
                 exchange.millis("settle", 0, MINUTE),
                 exchange.millis("ask-again-after", 10, MINUTE),
-                exchange.whole("asks-max", 1, 100),
+                exchange.integer("asks-max", 1, 100),
                 (int) exchange.size("page", KIB, MIB),
                 exchange.size("bytes-per-second", KIB, TIB),
                 exchange.millis("compare-all-after", SECOND, 24 * HOUR),
-                usual.partitionsMax(),
-                usual.segmentsMax(),
+                defaults.partitionsMax(),
+                defaults.segmentsMax(),
                 Safeguards.ALL);
     }
 
     ScrubSettings scrub() {
-        Readings scrub = all.at("scrub");
-        ScrubSettings usual = ScrubSettings.DEFAULT;
+        ConfigReader scrub = all.at("scrub");
+        ScrubSettings defaults = ScrubSettings.DEFAULT;
         return new ScrubSettings(
                 scrub.millis("every", MINUTE, 365L * 24 * HOUR),
                 scrub.size("bytes-per-second", KIB, TIB),
-                usual.pageBytes());
+                defaults.pageBytes());
     }
 
     FrameLimits frames() {
-        Readings frames = all.at("frames");
-        return new FrameLimits((int) frames.size("bytes-max", KIB, 4 * MIB), frames.whole("messages-max", 1, 1 << 16));
+        ConfigReader frames = all.at("frames");
+        return new FrameLimits((int) frames.size("bytes-max", KIB, 4 * MIB), frames.integer("messages-max", 1, 1 << 16));
     }
 
     BootstrapLimits bootstrap() {
-        Readings bootstrap = all.at("formation");
+        ConfigReader bootstrap = all.at("formation");
         long min = bootstrap.millis("round-min", 10, 10 * MINUTE);
         long max = bootstrap.millis("round-max", 10, 10 * MINUTE);
         if (max < min) {
@@ -174,21 +174,21 @@ final class LimitReader {
     }
 
     LogSettings log() {
-        Readings log = all.at("log");
+        ConfigReader log = all.at("log");
         return new LogSettings(
                 log.choice("format", FORMATS), log.choice("level", LEVELS), log.choice("level-of-libraries", LEVELS));
     }
 
     WorkLimits commands() {
-        Readings commands = all.at("commands");
+        ConfigReader commands = all.at("commands");
         return new WorkLimits(
                 (int) commands.millis("time-max", SECOND, 10 * MINUTE),
-                commands.whole("script-steps-max", 1_000_000, Integer.MAX_VALUE),
+                commands.integer("script-steps-max", 1_000_000, Integer.MAX_VALUE),
                 commands.size("script-bytes-max", 16L << 20, 16L << 30));
     }
 
     ShutdownSettings shutdown() {
-        Readings shutdown = all.at("shutdown");
+        ConfigReader shutdown = all.at("shutdown");
         long leave = shutdown.millis("leave", 0, 10 * MINUTE);
         long drain = shutdown.millis("drain", 0, 10 * MINUTE);
         long limit = shutdown.millis("limit", SECOND, HOUR);

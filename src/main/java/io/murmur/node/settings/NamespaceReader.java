@@ -10,7 +10,7 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.machine.dialogue.Quorums;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,11 +42,11 @@ final class NamespaceReader {
     /// @param warnings one message for each setting that is allowed but gives up a guarantee
     record NamespaceSettings(Namespaces namespaces, String canonical, List<String> warnings) {}
 
-    private final Readings all;
+    private final ConfigReader all;
     private final int replicas;
     private final List<String> warnings = new ArrayList<>();
 
-    private NamespaceReader(Readings all, int replicas) {
+    private NamespaceReader(ConfigReader all, int replicas) {
         this.all = all;
         this.replicas = replicas;
     }
@@ -55,7 +55,7 @@ final class NamespaceReader {
     ///
     /// @param all the settings below `murmur.namespaces`
     /// @param names all namespaces except the default one, in ascending order
-    static NamespaceSettings read(Readings all, List<String> names, int replicas) {
+    static NamespaceSettings read(ConfigReader all, List<String> names, int replicas) {
         return new NamespaceReader(all, replicas).readAll(names);
     }
 
@@ -63,31 +63,31 @@ final class NamespaceReader {
         if (names.size() > NAMED_MAX) {
             all.problems().add(all.path() + " has " + names.size() + " names; at most " + NAMED_MAX + " are allowed");
         }
-        Namespace fallback = readOne(DEFAULT);
+        Namespace defaultNamespace = readOne(DEFAULT);
         List<Namespace> named = names.stream().map(this::readOne).toList();
-        StringBuilder canonical = new StringBuilder(describe(fallback));
+        StringBuilder canonical = new StringBuilder(describe(defaultNamespace));
         named.forEach(namespace -> canonical.append(' ').append(describe(namespace)));
-        return new NamespaceSettings(new Namespaces(fallback, named), canonical.toString(), List.copyOf(warnings));
+        return new NamespaceSettings(new Namespaces(defaultNamespace, named), canonical.toString(), List.copyOf(warnings));
     }
 
     private Namespace readOne(String name) {
-        Readings one = all.at(ConfigUtil.joinPath(name), DEFAULT);
+        ConfigReader namespaceConfig = all.at(ConfigUtil.joinPath(name), DEFAULT);
         if (!NAME.matcher(name).matches()) {
             all.problems()
-                    .add(one.path() + " is not a valid name; a namespace name has 1 to 64 characters,"
+                    .add(namespaceConfig.path() + " is not a valid name; a namespace name has 1 to 64 characters,"
                     + " none of them a space, a colon or a brace");
         }
         int majority = Quorums.majorityOf(replicas);
-        int writeQuorum = one.wholeOr(MAJORITY, majority, "write-quorum", 1, replicas);
-        int readQuorum = one.wholeOr(MAJORITY, majority, "read-quorum", 1, replicas);
-        ConflictRule conflict = one.choice("conflict", CONFLICT_RULES);
-        boolean synced = one.choice("durability", DURABILITIES);
-        ReplicationProtocol protocol = one.choice("protocol", PROTOCOLS);
-        boolean together = one.choice("together", SWITCHES);
-        CommitProtocol commit = one.choice(COMMIT, COMMITS);
+        int writeQuorum = namespaceConfig.integerOr(MAJORITY, majority, "write-quorum", 1, replicas);
+        int readQuorum = namespaceConfig.integerOr(MAJORITY, majority, "read-quorum", 1, replicas);
+        ConflictRule conflict = namespaceConfig.choice("conflict", CONFLICT_RULES);
+        boolean synced = namespaceConfig.choice("durability", DURABILITIES);
+        ReplicationProtocol protocol = namespaceConfig.choice("protocol", PROTOCOLS);
+        boolean together = namespaceConfig.choice("together", SWITCHES);
+        CommitProtocol commit = namespaceConfig.choice(COMMIT, COMMITS);
         if (commit != CommitProtocol.OFF && !mayCommit(protocol.word(), wordFor(SWITCHES, together))) {
             all.problems()
-                    .add(one.pathOf(COMMIT) + " is " + commit.word() + ", which needs protocol = raft and together ="
+                    .add(namespaceConfig.pathOf(COMMIT) + " is " + commit.word() + ", which needs protocol = raft and together ="
                             + " off"
                             + (protocol == ReplicationProtocol.RAFT
                                     ? "; with together = on, any keys can be in one transaction already"
@@ -99,7 +99,7 @@ final class NamespaceReader {
                 together ? Namespace.raft(name, majority, true) : Namespace.spread(name, majority, commit);
             case NamespaceKind.Paxos _ -> Namespace.paxos(name, majority);
             case NamespaceKind.Leaderless _ ->
-                leaderless(name, one, protocol, writeQuorum, readQuorum, conflict, synced);
+                leaderless(name, namespaceConfig, protocol, writeQuorum, readQuorum, conflict, synced);
         };
     }
 
@@ -111,7 +111,7 @@ final class NamespaceReader {
 
     private Namespace leaderless(
             String name,
-            Readings one,
+            ConfigReader namespaceConfig,
             ReplicationProtocol protocol,
             int writeQuorum,
             int readQuorum,
@@ -119,15 +119,15 @@ final class NamespaceReader {
             boolean synced) {
         if (protocol == ReplicationProtocol.PASSIVE && writeQuorum != 1) {
             all.problems()
-                    .add(one.path() + ".write-quorum is " + writeQuorum
+                    .add(namespaceConfig.path() + ".write-quorum is " + writeQuorum
                             + ", but its protocol is passive: a passive write is durable on one replica when it is"
                             + " acknowledged, so write-quorum must be 1");
         }
-        warnAbout(one.path(), writeQuorum, readQuorum);
-        ReadRepair repair = one.choice("read-repair", REPAIRS);
-        boolean sloppy = one.choice("sloppy", SWITCHES);
+        warnAbout(namespaceConfig.path(), writeQuorum, readQuorum);
+        ReadRepair repair = namespaceConfig.choice("read-repair", REPAIRS);
+        boolean sloppy = namespaceConfig.choice("sloppy", SWITCHES);
         if (repair != ReadRepair.BLOCKING && 2 * readQuorum > replicas) {
-            warnings.add(one.path() + ": a later read may show an older value than an earlier one, although a read asks"
+            warnings.add(namespaceConfig.path() + ": a later read may show an older value than an earlier one, although a read asks"
                     + " a majority, since read-repair is " + wordFor(REPAIRS, repair));
         }
         return new Namespace(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy);

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 /// @param httpPort the port of the HTTP server, or 0 for any free port
 /// @param linkPort the port for links from other nodes, or 0 for any free port
 /// @param behindProxy the ports on which the node listens if a proxy has the ports that other nodes connect to
-/// @param folder the location of the data directory
+/// @param dataLocation the location of the data directory
 public record NodePlace(
         NodeAddress address,
         String bindHost,
@@ -23,7 +23,7 @@ public record NodePlace(
         int httpPort,
         int linkPort,
         BehindProxy behindProxy,
-        DataLocation folder) {
+        DataLocation dataLocation) {
 
     /// The ports to which a proxy forwards the connections of other nodes. Each port is 0 if there is no proxy.
     public record BehindProxy(int internal, int links) {}
@@ -34,7 +34,7 @@ public record NodePlace(
 
     /// Returns the absolute path of the data directory.
     public Path data() {
-        return folder.path();
+        return dataLocation.path();
     }
 
     public int internalPort() {

@@ -89,18 +89,18 @@ public record NodeSettings(
 
     /// Reads the settings from a file, its included files and the overrides of the environment.
     public static NodeSettings load(Path file, Map<String, String> environment) throws BadSettings {
-        Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file is in a directory");
+        Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file is in a directory");
         ConfigurationFile.Content content = ConfigurationFile.parse(file, environment);
         List<String> warnings = new ArrayList<>();
         if (content.isEmpty()) {
-            String emptiness = ConfigurationFile.emptinessOf(file);
+            String emptyFileMessage = ConfigurationFile.emptyFileMessage(file);
             if (!environment.keySet().containsAll(REQUIRED)) {
-                throw new BadSettings(List.of(emptiness + ". A node needs at least murmur.node.name, murmur.node.data,"
+                throw new BadSettings(List.of(emptyFileMessage + ". A node needs at least murmur.node.name, murmur.node.data,"
                 + " murmur.cluster.nodes and its security settings"));
             }
-            warnings.add(emptiness + ", so only environment variables and defaults apply");
+            warnings.add(emptyFileMessage + ", so only environment variables and defaults apply");
         }
-        return read(content.config(), folder, environment, new Problems(content.missing()), warnings);
+        return read(content.config(), directory, environment, new Problems(content.missing()), warnings);
     }
 
     /// Reads a configuration that overrides `reference.conf`, and ignores the environment.
@@ -113,9 +113,9 @@ public record NodeSettings(
     public NodeSettings within(OpenFiles.Allowance files) {
         int nodes = cluster.addresses().size();
         OpenFiles shares = OpenFiles.of(files.free(), nodes, redis.connectionsMax(), http.connectionsMax());
-        List<String> told = new ArrayList<>(warnings);
+        List<String> allWarnings = new ArrayList<>(warnings);
         if (shares.redisConnections() < redis.connectionsMax() || shares.httpConnections() < http.connectionsMax()) {
-            told.add("this process may have " + files.limit() + " files open: it accepts " + shares.redisConnections()
+            allWarnings.add("this process may have " + files.limit() + " files open: it accepts " + shares.redisConnections()
             + " client connections instead of " + redis.connectionsMax()
             + " (murmur.redis.connections-max), and " + shares.httpConnections() + " HTTP connections instead of "
             + http.connectionsMax() + " (murmur.http.connections-max). To allow all of them, raise the limit"
@@ -154,13 +154,13 @@ public record NodeSettings(
                 log,
                 shutdown,
                 PekkoSettings.withChannels(pekko, shares.channels()),
-                told);
+                allWarnings);
     }
 
     private static NodeSettings read(
             Config overrides, Path base, Map<String, String> environment, Problems problems, List<String> warnings)
             throws BadSettings {
         Config complete = ConfigurationFile.complete(overrides, environment, problems);
-        return new SettingsReading(complete, base, problems).finish(warnings);
+        return new SettingsReader(complete, base, problems).finish(warnings);
     }
 }

@@ -26,10 +26,10 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
 
     /// The descriptors reserved for the database's log, manifest and lock, for selectors, and for files that the JVM
     /// opens later.
-    private static final int OWN = 48;
+    private static final int RESERVED_PERMANENT = 48;
     /// The descriptors reserved for short use: output files of compactions, connections that are being refused, and
     /// directory listings.
-    private static final int PASSING = 32;
+    private static final int RESERVED_TEMPORARY = 32;
     /// The descriptors reserved for the links and Pekko streams to one node, in both directions. This is twice the
     /// number needed, because old connections may still be open while new ones are established.
     private static final int PER_NODE = 12;
@@ -74,17 +74,17 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     /// @param redisMax the configured limit for Redis clients
     /// @param httpMax the configured limit for HTTP clients
     public static OpenFiles of(long free, int nodes, int redisMax, int httpMax) {
-        int between = nodes * PER_NODE;
-        long rest = Math.max(0, free - OWN - PASSING - between);
+        int betweenNodes = nodes * PER_NODE;
+        long rest = Math.max(0, free - RESERVED_PERMANENT - RESERVED_TEMPORARY - betweenNodes);
         int tables = Math.clamp(rest / 4, TABLES_MIN, TABLES_MAX);
         int http = Math.clamp(rest / 8, 1, httpMax);
         int redis = Math.clamp(rest - tables - http, 1, redisMax);
-        return new OpenFiles(redis, http, tables, http + between + PASSING);
+        return new OpenFiles(redis, http, tables, http + betweenNodes + RESERVED_TEMPORARY);
     }
 
     /// Returns how many free descriptors all configured limits need together.
     public static long needed(int nodes, int redisMax, int httpMax) {
-        return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax) + OWN + PASSING + (long) nodes * PER_NODE;
+        return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax) + RESERVED_PERMANENT + RESERVED_TEMPORARY + (long) nodes * PER_NODE;
     }
 
     static long parse(List<String> lines) {

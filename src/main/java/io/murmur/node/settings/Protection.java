@@ -12,17 +12,17 @@ public enum Protection {
             "murmur.tls.client-certificates = off"),
     NODE_CERTIFICATES("other nodes needed a certificate (murmur.tls.nodes = required)", "murmur.tls.nodes = off");
 
-    private final String before;
+    private final String description;
     private final String waiver;
 
-    Protection(String before, String waiver) {
-        this.before = before;
+    Protection(String description, String waiver) {
+        this.description = description;
         this.waiver = waiver;
     }
 
     /// Returns a clause for error messages that describes the earlier protection.
-    public String before() {
-        return before;
+    public String description() {
+        return description;
     }
 
     /// Returns the setting that explicitly switches this protection off.

@@ -2,7 +2,7 @@ package io.murmur.node.settings;
 
 import io.murmur.access.AccessSettings;
 import io.murmur.access.rules.User;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.tls.TlsMode;
 import io.murmur.tls.TlsSettings;
 import java.util.EnumSet;
@@ -25,39 +25,39 @@ public record ProtectionSettings(Set<Protection> demanded, Set<Protection> waive
     /// Reads which protections the configuration sets explicitly.
     ///
     /// @param all the settings below `murmur`
-    public static ProtectionSettings read(Readings all, AccessSettings access, TlsSettings tls) {
+    public static ProtectionSettings read(ConfigReader all, AccessSettings access, TlsSettings tls) {
         Set<Protection> demanded = EnumSet.noneOf(Protection.class);
         Set<Protection> waived = EnumSet.noneOf(Protection.class);
         if (!access.isOpen()) {
             demanded.add(Protection.PASSWORD);
-        } else if (isWritten(all.at("access.users").at(User.DEFAULT), "rules")) {
+        } else if (isExplicit(all.at("access.users").at(User.DEFAULT), "rules")) {
             waived.add(Protection.PASSWORD);
         }
-        Readings modes = all.at("tls");
-        sort(Protection.CLIENT_ENCRYPTION, tls.clients(), isWritten(modes, "clients"), demanded, waived);
-        sort(
+        ConfigReader modes = all.at("tls");
+        classify(Protection.CLIENT_ENCRYPTION, tls.clients(), isExplicit(modes, "clients"), demanded, waived);
+        classify(
                 Protection.CLIENT_CERTIFICATES,
                 tls.clientCertificates(),
-                isWritten(modes, "client-certificates") || waived.contains(Protection.CLIENT_ENCRYPTION),
+                isExplicit(modes, "client-certificates") || waived.contains(Protection.CLIENT_ENCRYPTION),
                 demanded,
                 waived);
-        sort(Protection.NODE_CERTIFICATES, tls.nodes(), isWritten(modes, "nodes"), demanded, waived);
+        classify(Protection.NODE_CERTIFICATES, tls.nodes(), isExplicit(modes, "nodes"), demanded, waived);
         boolean hidesDefaultUser =
                 access.users().stream().anyMatch(user -> user.name().equals(User.DEFAULT));
         return new ProtectionSettings(demanded, waived, hidesDefaultUser);
     }
 
-    private static void sort(
-            Protection protection, TlsMode mode, boolean isWritten, Set<Protection> demanded, Set<Protection> waived) {
+    private static void classify(
+            Protection protection, TlsMode mode, boolean isExplicit, Set<Protection> demanded, Set<Protection> waived) {
         if (mode == TlsMode.REQUIRED) {
             demanded.add(protection);
-        } else if (isWritten) {
+        } else if (isExplicit) {
             waived.add(protection);
         }
     }
 
     /// Returns whether a key is set explicitly and its value does not result from a missing variable.
-    private static boolean isWritten(Readings block, String key) {
+    private static boolean isExplicit(ConfigReader block, String key) {
         return block.isSet(key) && block.missingAt(key) == null;
     }
 }

@@ -1,7 +1,7 @@
 package io.murmur.node.settings;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.pubsub.EventClasses;
 import io.murmur.server.redis.RedisServerSettings;
@@ -27,7 +27,7 @@ final class RedisReader {
     private static final String TOTAL = "total-bytes-max";
     /// The number of values of the maximum size that the server must be able to hold at the same time.
     private static final int VALUES_AT_ONCE = 8;
-    private static final long REQUEST_USUALLY = 20 * MIB;
+    private static final long DEFAULT_REQUEST_BYTES = 20 * MIB;
 
     private RedisReader() {}
 
@@ -36,7 +36,7 @@ final class RedisReader {
     /// @param redis the settings below `murmur.redis`
     /// @param messageBytesMax the maximum size of a message between nodes. A message must have space for a value and
     ///     one sibling.
-    static @Nullable RedisServerSettings read(Readings redis, NodePlace place, long messageBytesMax) {
+    static @Nullable RedisServerSettings read(ConfigReader redis, NodePlace place, long messageBytesMax) {
         int before = redis.problems().count();
         long heapBytes = Runtime.getRuntime().maxMemory();
         long totalBytesMax = redis.valueOf(TOTAL) == null
@@ -49,24 +49,24 @@ final class RedisReader {
             int keyBytesMax = (int) redis.size("key-bytes-max", 64, 64 * KIB);
             RedisServerSettings.Pipeline pipeline = pipeline(redis.at("pipeline"));
             long requestBytesMax = redis.valueOf(REQUEST) == null
-                    ? Math.min(REQUEST_USUALLY, pipeline.bytesHard())
+                    ? Math.min(DEFAULT_REQUEST_BYTES, pipeline.bytesHard())
                     : redis.size(REQUEST, 128, GIB);
-            long roomBytes = Math.min(
+            long capacityBytes = Math.min(
                     Math.min(requestBytesMax - keyBytesMax, messageBytesMax / 2), totalBytesMax / VALUES_AT_ONCE);
             RedisServerSettings settings = new RedisServerSettings(
                     place.bindHost(),
                     place.redisPort(),
                     place.singlePort(),
                     sentinelNames(redis),
-                    redis.whole("threads", 1, 256),
-                    redis.whole("connections-max", 1, 1_000_000),
-                    redis.whole("backlog", 1, 65_535),
+                    redis.integer("threads", 1, 256),
+                    redis.integer("connections-max", 1, 1_000_000),
+                    redis.integer("backlog", 1, 65_535),
                     keyBytesMax,
-                    value(redis, roomBytes),
+                    value(redis, capacityBytes),
                     requestBytesMax,
                     redis.valueOf(ARGUMENTS) == null
                             ? ArgumentLimit.inHeapOf(heapBytes)
-                            : ArgumentLimit.of(redis.whole(ARGUMENTS, 16, 1 << 20)),
+                            : ArgumentLimit.of(redis.integer(ARGUMENTS, 16, 1 << 20)),
                     pipeline,
                     totalBytesMax,
                     commandTimeout,
@@ -87,7 +87,7 @@ final class RedisReader {
 
     /// Reads the master names for Sentinel clients. A name must not contain spaces, because clients split Sentinel's
     /// announcements at spaces.
-    private static List<String> sentinelNames(Readings redis) {
+    private static List<String> sentinelNames(ConfigReader redis) {
         String key = "sentinel-names";
         String allowed = "a list of names, each of 1 to 256 printable ASCII characters without spaces";
         List<String> names = redis.texts(key, allowed);
@@ -97,23 +97,23 @@ final class RedisReader {
         return names.stream().distinct().toList();
     }
 
-    private static ValueLimit value(Readings redis, long roomBytes) {
+    private static ValueLimit value(ConfigReader redis, long capacityBytes) {
         return redis.valueOf(VALUE) == null
-                ? ValueLimit.inHeapOf(Runtime.getRuntime().maxMemory(), roomBytes)
+                ? ValueLimit.inHeapOf(Runtime.getRuntime().maxMemory(), capacityBytes)
                 : new ValueLimit((int) redis.size(VALUE, 64, 512 * MIB), true);
     }
 
-    private static RedisServerSettings.Pipeline pipeline(Readings pipeline) {
+    private static RedisServerSettings.Pipeline pipeline(ConfigReader pipeline) {
         return new RedisServerSettings.Pipeline(
-                pipeline.whole("unanswered-max", 1, 1 << 20),
-                pipeline.whole("operations-in-flight-max", 1, 1 << 16),
+                pipeline.integer("unanswered-max", 1, 1 << 20),
+                pipeline.integer("operations-in-flight-max", 1, 1 << 16),
                 pipeline.size("bytes-soft", 64 * KIB, TIB),
                 pipeline.size("bytes-hard", 64 * KIB, TIB),
                 (int) pipeline.size("output-low-bytes", KIB, GIB),
                 (int) pipeline.size("output-high-bytes", KIB, GIB));
     }
 
-    private static BrokerSettings pubsub(Readings pubsub) {
+    private static BrokerSettings pubsub(ConfigReader pubsub) {
         EventClasses events = EventClasses.NONE;
         String key = "notify-keyspace-events";
         String allowed = "any of the letters KEAg$lshzxetdmn";

@@ -1,6 +1,6 @@
 package io.murmur.node.settings;
 
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.tls.KeyPassword;
 import io.murmur.tls.TlsFiles;
 import io.murmur.tls.TlsMode;
@@ -27,10 +27,10 @@ final class TlsReader {
     private static final long EXPIRY_WARNING_MAX = Duration.ofDays(3650).toMillis();
     private static final Map<String, TlsMode> MODES = modes();
 
-    private final Readings tls;
+    private final ConfigReader tls;
     private final Path base;
 
-    private TlsReader(Readings tls, Path base) {
+    private TlsReader(ConfigReader tls, Path base) {
         this.tls = tls;
         this.base = base;
     }
@@ -39,7 +39,7 @@ final class TlsReader {
     ///
     /// @param tls the settings below `murmur.tls`
     /// @param base the directory against which relative paths are resolved
-    static TlsSettings read(Readings tls, Path base) {
+    static TlsSettings read(ConfigReader tls, Path base) {
         return new TlsReader(tls, base).settings();
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.node.settings;
 
 import io.murmur.machine.transfer.TransferLimits;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import org.jspecify.annotations.Nullable;
 
 /// Reads `murmur.transfer`. Constraints between the values are checked by [TransferLimits].
@@ -12,9 +12,9 @@ final class TransferReader {
     private static final String PER_PEER = "bytes-per-peer-max";
     /// The lower bound for the default of `bytes-per-peer-max`. Earlier versions used this value on every node that
     /// did not configure the limit.
-    private static final long MESSAGE_LEAST = 16 * MIB;
+    private static final long DEFAULT_MESSAGE_BYTES_MIN = 16 * MIB;
     /// The default maximum size of a message. It is enough for two values of the maximum size.
-    private static final long MESSAGE_USUALLY = 33 * MIB;
+    private static final long DEFAULT_MESSAGE_BYTES = 33 * MIB;
 
     private static final long KIB = 1L << 10;
     private static final long GIB = 1L << 30;
@@ -22,27 +22,27 @@ final class TransferReader {
     private static final long MINUTE = 60_000;
     private static final long HOUR = 60 * MINUTE;
 
-    private final Readings transfer;
+    private final ConfigReader transfer;
 
-    private TransferReader(Readings transfer) {
+    private TransferReader(ConfigReader transfer) {
         this.transfer = transfer;
     }
 
     /// Reads the limits. Returns null if they have problems.
     ///
     /// @param transfer the settings below `murmur.transfer`
-    static @Nullable TransferLimits read(Readings transfer) {
+    static @Nullable TransferLimits read(ConfigReader transfer) {
         return new TransferReader(transfer).readAll();
     }
 
     private @Nullable TransferLimits readAll() {
         int before = transfer.problems().count();
         int pieceBytes = (int) transfer.size("piece-bytes", KIB, MIB);
-        int waitingPerPeerMax = transfer.whole("waiting-per-peer-max", 1, 1 << 20);
-        int endedMax = transfer.whole("ended-max", 1, 1 << 24);
+        int waitingPerPeerMax = transfer.integer("waiting-per-peer-max", 1, 1 << 20);
+        int endedMax = transfer.integer("ended-max", 1, 1 << 24);
         TransferLimits.Credit credit = credit(transfer.at("credit"));
-        TransferLimits.Room outgoing = room(transfer.at("outgoing"));
-        TransferLimits.Room incoming = room(transfer.at("incoming"));
+        TransferLimits.MemoryLimits outgoing = capacity(transfer.at("outgoing"));
+        TransferLimits.MemoryLimits incoming = capacity(transfer.at("incoming"));
         TransferLimits.Timeouts timeouts = timeouts(transfer.at("patience"));
         if (outgoing == null
                 || incoming == null
@@ -51,7 +51,7 @@ final class TransferReader {
             return null;
         }
         int messageBytesMax = transfer.valueOf(MESSAGE) == null
-                ? (int) Math.min(MESSAGE_USUALLY, Math.min(outgoing.bytesPerPeerMax(), incoming.bytesPerPeerMax()))
+                ? (int) Math.min(DEFAULT_MESSAGE_BYTES, Math.min(outgoing.bytesPerPeerMax(), incoming.bytesPerPeerMax()))
                 : (int) transfer.size(MESSAGE, KIB, GIB);
         try {
             return new TransferLimits(
@@ -62,44 +62,44 @@ final class TransferReader {
         }
     }
 
-    private static TransferLimits.Credit credit(Readings credit) {
+    private static TransferLimits.Credit credit(ConfigReader credit) {
         return new TransferLimits.Credit(
-                credit.whole("window-pieces", 1, TransferLimits.Credit.WINDOW_PIECES_MAX),
-                credit.whole("in-flight-pieces-max", 1, 1 << 16));
+                credit.integer("window-pieces", 1, TransferLimits.Credit.WINDOW_PIECES_MAX),
+                credit.integer("in-flight-pieces-max", 1, 1 << 16));
     }
 
-    private static TransferLimits.@Nullable Room room(Readings room) {
-        int before = room.problems().count();
-        long bytesMax = room.size("bytes-max", 1, TIB);
-        long bytesPerPeerMax = room.valueOf(PER_PEER) == null
-                ? Math.max(MESSAGE_LEAST, Math.min(MESSAGE_USUALLY, bytesMax))
-                : room.size(PER_PEER, 1, TIB);
-        int transfersMax = room.whole("transfers-max", 1, 1 << 20);
-        int transfersPerPeerMax = room.whole("transfers-per-peer-max", 1, 1 << 20);
+    private static TransferLimits.@Nullable MemoryLimits capacity(ConfigReader capacity) {
+        int before = capacity.problems().count();
+        long bytesMax = capacity.size("bytes-max", 1, TIB);
+        long bytesPerPeerMax = capacity.valueOf(PER_PEER) == null
+                ? Math.max(DEFAULT_MESSAGE_BYTES_MIN, Math.min(DEFAULT_MESSAGE_BYTES, bytesMax))
+                : capacity.size(PER_PEER, 1, TIB);
+        int transfersMax = capacity.integer("transfers-max", 1, 1 << 20);
+        int transfersPerPeerMax = capacity.integer("transfers-per-peer-max", 1, 1 << 20);
         if (bytesMax < bytesPerPeerMax) {
-            room.refuse("bytes-max", "at least " + room.pathOf(PER_PEER));
+            capacity.refuse("bytes-max", "at least " + capacity.pathOf(PER_PEER));
         }
         if (transfersMax < transfersPerPeerMax) {
-            room.refuse("transfers-max", "at least " + room.pathOf("transfers-per-peer-max"));
+            capacity.refuse("transfers-max", "at least " + capacity.pathOf("transfers-per-peer-max"));
         }
-        return room.problems().count() > before
+        return capacity.problems().count() > before
                 ? null
-                : new TransferLimits.Room(bytesMax, bytesPerPeerMax, transfersMax, transfersPerPeerMax);
+                : new TransferLimits.MemoryLimits(bytesMax, bytesPerPeerMax, transfersMax, transfersPerPeerMax);
     }
 
-    private static TransferLimits.@Nullable Timeouts timeouts(Readings patience) {
-        int before = patience.problems().count();
-        long resend = patience.millis("resend-interval", 1, MINUTE);
-        int attemptsMax = patience.whole("attempts-max", 1, 1_000);
-        long lifetimeMax = patience.millis("lifetime-max", 1, HOUR);
-        long silence = patience.millis("silence-timeout", 1, HOUR);
+    private static TransferLimits.@Nullable Timeouts timeouts(ConfigReader timeoutConfig) {
+        int before = timeoutConfig.problems().count();
+        long resend = timeoutConfig.millis("resend-interval", 1, MINUTE);
+        int attemptsMax = timeoutConfig.integer("attempts-max", 1, 1_000);
+        long lifetimeMax = timeoutConfig.millis("lifetime-max", 1, HOUR);
+        long silence = timeoutConfig.millis("silence-timeout", 1, HOUR);
         if (lifetimeMax < resend) {
-            patience.refuse("lifetime-max", "at least " + patience.pathOf("resend-interval"));
+            timeoutConfig.refuse("lifetime-max", "at least " + timeoutConfig.pathOf("resend-interval"));
         }
         if (silence < 2 * TransferLimits.Timeouts.BACKOFF_MAX * resend) {
-            patience.refuse("silence-timeout", "at least 16 times " + patience.pathOf("resend-interval"));
+            timeoutConfig.refuse("silence-timeout", "at least 16 times " + timeoutConfig.pathOf("resend-interval"));
         }
-        return patience.problems().count() > before
+        return timeoutConfig.problems().count() > before
                 ? null
                 : new TransferLimits.Timeouts(resend, attemptsMax, lifetimeMax, silence);
     }

@@ -31,7 +31,7 @@ public final class AddressBook {
 
     /// How long the address of a member's last heartbeat takes precedence over a different address from another
     /// process of the same node.
-    private static final long HOLDS_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long PRECEDENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /// The address from which a member sent its last heartbeat, and the time of that heartbeat.
     private record Heard(NodeAddress address, long nanos) {}
@@ -39,7 +39,7 @@ public final class AddressBook {
     private final ClusterSettings configured;
     private final NodeAddress own;
     private final Addresses byName;
-    private final PeerAddresses answering;
+    private final PeerAddresses peerAddresses;
     private final @Nullable NodeTls tls;
     private final Map<NodeId, Heard> heard = new TreeMap<>();
 
@@ -48,15 +48,15 @@ public final class AddressBook {
     private volatile ClusterSettings current;
 
     /// @param own the address of this node
-    /// @param answering the addresses for Pekko remoting, which this class keeps up to date
+    /// @param peerAddresses the addresses for Pekko remoting, which this class keeps up to date
     /// @param tls the TLS setup, whose trusted hosts this class keeps up to date. Null if connections between nodes
     ///     are not encrypted.
-    public AddressBook(ClusterSettings configured, NodeAddress own, PeerAddresses answering, @Nullable NodeTls tls) {
+    public AddressBook(ClusterSettings configured, NodeAddress own, PeerAddresses peerAddresses, @Nullable NodeTls tls) {
         this.configured = configured;
         this.own = own;
         this.current = configured;
         this.byName = new Addresses(configured.targets());
-        this.answering = answering;
+        this.peerAddresses = peerAddresses;
         this.tls = tls;
     }
 
@@ -91,7 +91,7 @@ public final class AddressBook {
         Heard last = heard.get(node);
         if (last != null && last.address().equals(now)) {
             heard.put(node, new Heard(now, nanos));
-        } else if (last == null || nanos - last.nanos() > HOLDS_NANOS) {
+        } else if (last == null || nanos - last.nanos() > PRECEDENCE_NANOS) {
             heard.put(node, new Heard(now, nanos));
             update(formed);
         }
@@ -110,7 +110,7 @@ public final class AddressBook {
         ClusterSettings next = new ClusterSettings(
                 configured.terms(), List.copyOf(all.values()), configured.joinToken(), configured.joinsAtOnce());
         byName.replace(next.targets());
-        answering.follow(next.addresses());
+        peerAddresses.follow(next.addresses());
         if (tls != null) {
             // Also trust the configured host of each member. A member can report that it runs there only if its
             // certificate is accepted.
@@ -171,7 +171,7 @@ public final class AddressBook {
                 formed.stewards(),
                 formed.lost().stream()
                         .map(lost ->
-                                isRelocated ? new FormedCluster.Lost(lost.was().at("", false), lost.heir()) : lost)
+                                isRelocated ? new FormedCluster.Lost(lost.was().at("", false), lost.replacement()) : lost)
                         .toList(),
                 formed.planning());
     }
@@ -184,7 +184,7 @@ public final class AddressBook {
                                 .filter(Orders::isAnnounced)
                                 .map(Planning.Change::value),
                         formed.lost().stream()
-                                .filter(lost -> !lost.heir().isEmpty())
+                                .filter(lost -> !lost.replacement().isEmpty())
                                 .map(lost -> lost.was().address()))
                 .map(address -> address.substring(0, Math.max(0, address.lastIndexOf(':'))));
     }

@@ -20,7 +20,7 @@ public final class DuplicateNodes {
 
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateNodes.class);
 
-    private final DuplicateNodeDetector watch;
+    private final DuplicateNodeDetector detector;
     private final Supplier<DataDirectoryStarts> starts;
     private final Function<NodeId, @Nullable String> expected;
     private final AddressSender greeter;
@@ -28,18 +28,18 @@ public final class DuplicateNodes {
     private volatile boolean found;
     private volatile boolean misplaced;
 
-    /// @param watch the detector whose decisions this class executes
+    /// @param detector the detector whose decisions this class executes
     /// @param starts the recorded starts of this node's data directory
     /// @param expected returns the address that this node's configuration has for another node, or null if it has
     ///     none
     /// @param stop called with a message if this process is the later of two processes that run as the same node
     public DuplicateNodes(
-            DuplicateNodeDetector watch,
+            DuplicateNodeDetector detector,
             Supplier<DataDirectoryStarts> starts,
             Function<NodeId, @Nullable String> expected,
             AddressSender greeter,
             Consumer<String> stop) {
-        this.watch = watch;
+        this.detector = detector;
         this.starts = starts;
         this.expected = expected;
         this.greeter = greeter;
@@ -47,7 +47,7 @@ public final class DuplicateNodes {
     }
 
     ObservedAddress self() {
-        return watch.self();
+        return detector.self();
     }
 
     /// Returns whether other nodes expect this node at another address and do not reach it there. This node must then
@@ -61,26 +61,26 @@ public final class DuplicateNodes {
         found = true;
     }
 
-    void hear(Peer from, ObservedAddress sighting) {
-        if (sighting.node().equals(watch.node())) {
-            follow(watch.own(sighting, starts.get()));
+    void hear(Peer from, ObservedAddress observed) {
+        if (observed.node().equals(detector.node())) {
+            execute(detector.own(observed, starts.get()));
             return;
         }
-        String address = expected.apply(sighting.node());
+        String address = expected.apply(observed.node());
         // Use only reports that come from the node itself, so that a forwarded report is not forwarded again.
-        if (address != null && from.node().equals(sighting.node()) && from.boot() == sighting.boot()) {
-            follow(watch.seen(sighting, address));
+        if (address != null && from.node().equals(observed.node()) && from.boot() == observed.boot()) {
+            execute(detector.seen(observed, address));
         }
     }
 
-    private void follow(Step step) {
+    private void execute(Step step) {
         switch (step) {
             case Step.Nothing _ -> {}
             case Step.Found _ -> found = true;
-            case Step.Tell(var address, var sighting) -> greeter.greet(address, sighting);
-            case Step.HandOn(var address, var sighting) -> {
-                greeter.greet(address, sighting);
-                greeter.greet(sighting.address(), sighting.at(address));
+            case Step.Reply(var address, var observed) -> greeter.greet(address, observed);
+            case Step.Forward(var address, var observed) -> {
+                greeter.greet(address, observed);
+                greeter.greet(observed.address(), observed.at(address));
             }
             case Step.Misplaced(var address) -> {
                 if (!misplaced && !found) {
@@ -89,7 +89,7 @@ public final class DuplicateNodes {
                             + " accepts no writes and answers no reads (murmur.cluster.nodes must be the"
                             + " same on all nodes)",
                             address,
-                            watch.self().address());
+                            detector.self().address());
                 }
                 misplaced = true;
             }

@@ -8,13 +8,13 @@ import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.features.FeatureAgreement;
 import io.murmur.cluster.features.LevelSupported;
-import io.murmur.cluster.features.LevelTold;
+import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.DirectoryLevel;
 import io.murmur.storage.StateFile;
-import io.murmur.storage.failure.FileTrouble;
-import io.murmur.storage.failure.LastingTrouble;
+import io.murmur.storage.failure.FileErrors;
+import io.murmur.storage.failure.ProblemLogLimiter;
 import io.murmur.wire.FrameHeader;
 import java.io.IOException;
 import java.util.List;
@@ -35,43 +35,43 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// The persisted state: the feature level that all members support, and whether numbered databases are switched
     /// on.
-    public record Kept(int common, boolean databases) {}
+    public record StoredState(int common, boolean databases) {}
 
     /// The file format of the persisted state.
-    public static final StateFile.Form<Kept> FORM = new StateFile.Form<>(
-            new Kept(0, false),
+    public static final StateFile.Form<StoredState> FORM = new StateFile.Form<>(
+            new StoredState(0, false),
             FeatureTracker::encode,
             FeatureTracker::decode,
             "this node asks the other nodes which features they support");
 
     private final ClusterId cluster;
-    private final StateFile<Kept> file;
+    private final StateFile<StoredState> file;
     private final DirectoryLevel directory;
-    private final LastingTrouble trouble = new LastingTrouble();
+    private final ProblemLogLimiter writeFailure = new ProblemLogLimiter();
     private final FeatureAgreement agreement;
     private final boolean formedWithDatabases;
-    private volatile Kept kept;
+    private volatile StoredState stored;
 
-    public FeatureTracker(NodeId self, FormedCluster formed, StateFile<Kept> file, DirectoryLevel directory) {
+    public FeatureTracker(NodeId self, FormedCluster formed, StateFile<StoredState> file, DirectoryLevel directory) {
         this.directory = directory;
         this.cluster = formed.cluster();
         this.file = file;
         this.formedWithDatabases = formed.terms().hasDatabases();
-        this.kept = file.read();
+        this.stored = file.read();
         this.agreement = new FeatureAgreement(
                 formed.members().stream()
                         .map(FormedCluster.Member::node)
                         .filter(node -> !node.equals(self))
                         .toList(),
-                Math.max(kept.common(), formed.epoch() > 1 ? Feature.EPOCHS.level() : 0),
-                kept.databases(),
+                Math.max(stored.common(), formed.epoch() > 1 ? Feature.EPOCHS.level() : 0),
+                stored.databases(),
                 directory.level());
-        keepRise();
+        persistIfChanged();
     }
 
     @Override
     public boolean has(Feature feature) {
-        return feature == Feature.DATABASES ? hasDatabases() : feature.isIn(kept.common());
+        return feature == Feature.DATABASES ? hasDatabases() : feature.isIn(stored.common());
     }
 
     /// Returns whether a member ran release `b0c0f80f` or earlier when this node last heard from it. Returns false in
@@ -83,18 +83,18 @@ public final class FeatureTracker implements CommonFeatures {
     /// Replaces the list of the other members.
     public synchronized void follow(List<NodeId> others) {
         agreement.follow(others);
-        keepRise();
+        persistIfChanged();
     }
 
     /// Returns the level that this node reports with each heartbeat.
-    synchronized LevelTold own() {
+    synchronized LevelAnnouncement own() {
         return agreement.own();
     }
 
     /// Records the process that sent a heartbeat. Called for each heartbeat.
-    synchronized void greeted(FrameHeader header) {
+    synchronized void heartbeatReceived(FrameHeader header) {
         if (header.cluster().equals(cluster)) {
-            agreement.greeted(header.sender().node(), header.sender().boot());
+            agreement.onHeartbeat(header.sender().node(), header.sender().boot());
         }
     }
 
@@ -109,7 +109,7 @@ public final class FeatureTracker implements CommonFeatures {
                 && agreement.isOutdated(header.sender().node());
     }
 
-    /// See [FeatureAgreement#supports]. The same frame ends with a [LevelTold].
+    /// See [FeatureAgreement#supports]. The same frame ends with a [LevelAnnouncement].
     synchronized void supports(FrameHeader header, LevelSupported level) {
         if (header.cluster().equals(cluster)) {
             agreement.supports(header.sender().node(), header.sender().boot(), level);
@@ -117,13 +117,13 @@ public final class FeatureTracker implements CommonFeatures {
     }
 
     /// Records the level that the sender of a heartbeat or of a join request has reported.
-    synchronized void told(FrameHeader header, LevelTold level) {
+    synchronized void levelReported(FrameHeader header, LevelAnnouncement level) {
         if (level.common() == 0) {
             agreement.applied(header.sender().node(), level);
         }
         if (header.cluster().equals(cluster)) {
             agreement.told(header.sender().node(), header.sender().boot(), level);
-            keepRise();
+            persistIfChanged();
         }
     }
 
@@ -131,12 +131,12 @@ public final class FeatureTracker implements CommonFeatures {
     /// operator has switched them on. Until then, its clients that select a database other than 0 have their keys in
     /// database 0.
     private boolean hasDatabases() {
-        return formedWithDatabases || kept.databases();
+        return formedWithDatabases || stored.databases();
     }
 
     /// Returns whether numbered databases are on or could be switched on.
     public boolean supportsDatabases() {
-        return hasDatabases() || Feature.DATABASES.isIn(kept.common());
+        return hasDatabases() || Feature.DATABASES.isIn(stored.common());
     }
 
     /// Switches numbered databases on. The change applies to this node immediately, and to the other nodes with the
@@ -145,7 +145,7 @@ public final class FeatureTracker implements CommonFeatures {
     /// @return false if not all members support numbered databases
     public synchronized boolean switchDatabasesOn() {
         boolean isOn = formedWithDatabases || agreement.switchDatabasesOn();
-        keepRise();
+        persistIfChanged();
         return isOn;
     }
 
@@ -160,25 +160,25 @@ public final class FeatureTracker implements CommonFeatures {
             directory.raiseLevel(level);
             agreement.directoryRaised(level);
         } catch (IOException failed) {
-            switch (trouble.note(true, System.nanoTime())) {
+            switch (writeFailure.note(true, System.nanoTime())) {
                 case NONE, ENDED -> {}
                 case BEGAN, LASTS ->
                     LOG.warn(
                             "New features stay off until the file identity can be written: {}",
-                            FileTrouble.sentence(failed));
+                            FileErrors.describe(failed));
             }
         }
     }
 
     /// Persists and logs the agreed state if it has changed.
-    private void keepRise() {
+    private void persistIfChanged() {
         raiseDirectory();
-        Kept before = kept;
-        Kept reached = new Kept(agreement.common(), agreement.hasDatabases());
+        StoredState before = stored;
+        StoredState reached = new StoredState(agreement.common(), agreement.hasDatabases());
         if (reached.equals(before)) {
             return;
         }
-        kept = reached;
+        stored = reached;
         file.keep(reached);
         if (reached.common() > before.common()) {
             LOG.info("All members of the cluster have reached feature level {}", reached.common());
@@ -188,20 +188,20 @@ public final class FeatureTracker implements CommonFeatures {
         }
     }
 
-    private static byte[] encode(Kept kept) {
+    private static byte[] encode(StoredState stored) {
         BytesWriter out = new BytesWriter(4);
-        out.u8(kept.databases() ? FORMAT_WITH_DATABASES : FORMAT).u16(kept.common());
+        out.u8(stored.databases() ? FORMAT_WITH_DATABASES : FORMAT).u16(stored.common());
         return out.toByteArray();
     }
 
-    private static Kept decode(byte[] bytes) {
+    private static StoredState decode(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         int format = in.u8();
         if (format != FORMAT && format != FORMAT_WITH_DATABASES) {
             throw new MalformedBytes("feature levels of format " + format + " are not known to this version");
         }
-        Kept kept = new Kept(in.u16(), format == FORMAT_WITH_DATABASES);
+        StoredState stored = new StoredState(in.u16(), format == FORMAT_WITH_DATABASES);
         in.expectEnd();
-        return kept;
+        return stored;
     }
 }

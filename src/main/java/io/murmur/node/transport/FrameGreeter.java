@@ -9,7 +9,7 @@ import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.features.LevelSupported;
-import io.murmur.cluster.features.LevelTold;
+import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.link.FrameLinks;
 import io.murmur.machine.Message;
 import io.murmur.wire.Frame;
@@ -47,7 +47,7 @@ public final class FrameGreeter implements AddressSender {
     private volatile int commonPort;
     private volatile boolean isConfirmed;
     private volatile @Nullable FeatureTracker features;
-    private volatile Supplier<List<Message>> company = List::of;
+    private volatile Supplier<List<Message>> heartbeatPrefix = List::of;
 
     public FrameGreeter(
             ActorSystem<?> system,
@@ -70,7 +70,7 @@ public final class FrameGreeter implements AddressSender {
     /// @param ownAddress the address at which other nodes reach this machine, or null if it is unknown
     /// @param ownPort the port to which other nodes open their links
     /// @param configuredPort the port on which all nodes probably accept links, or 0 if no port is configured
-    public void use(FrameLinks opened, @Nullable String ownAddress, int ownPort, int configuredPort) {
+    public void useLinks(FrameLinks opened, @Nullable String ownAddress, int ownPort, int configuredPort) {
         linkPort = ownPort;
         address = ownAddress;
         commonPort = configuredPort;
@@ -92,13 +92,13 @@ public final class FrameGreeter implements AddressSender {
     }
 
     /// Adds this node's feature level to each later heartbeat.
-    public void tell(FeatureTracker tracker) {
+    public void attachFeatureLevel(FeatureTracker tracker) {
         features = tracker;
     }
 
     /// Adds the supplied messages to each later heartbeat. They precede the heartbeat in the same frame.
-    public void tellFirst(Supplier<List<Message>> messages) {
-        company = messages;
+    public void prependToHeartbeats(Supplier<List<Message>> messages) {
+        heartbeatPrefix = messages;
     }
 
     @Override
@@ -108,10 +108,10 @@ public final class FrameGreeter implements AddressSender {
     }
 
     /// Sends a message, followed by this node's feature level unless `level` is null.
-    public void greet(String hostAndPort, Message message, @Nullable LevelTold level) {
+    public void greet(String hostAndPort, Message message, @Nullable LevelAnnouncement level) {
         List<FramedMessage> messages = new ArrayList<>(6);
         if (message instanceof Heartbeat) {
-            company.get().forEach(told -> messages.add(new FramedMessage(told, Timing.NONE)));
+            heartbeatPrefix.get().forEach(prefixMessage -> messages.add(new FramedMessage(prefixMessage, Timing.NONE)));
         }
         messages.add(new FramedMessage(message, Timing.NONE));
         FrameLinks opened = links;
@@ -131,11 +131,11 @@ public final class FrameGreeter implements AddressSender {
         for (Frame frame : new FrameEncoder(limits)
                 .encode(localIdentity.header(null), messages)
                 .frames()) {
-            if (!isLinked(hostAndPort, frame)) {
+            if (!sendOrDropOnLink(hostAndPort, frame)) {
                 peers.forGreeting(hostAndPort)
                         .forEach(address -> remoteAt(address).actor.tell(frame));
                 if (message instanceof Heartbeat && opened != null && commonPort != 0) {
-                    sendAhead(opened, hostAndPort, frame);
+                    sendToLinkPort(opened, hostAndPort, frame);
                 }
             }
             statistics.sent(frame.length());
@@ -145,7 +145,7 @@ public final class FrameGreeter implements AddressSender {
 
     /// Sends a message to the address of a former member. Pekko remoting has quarantined that address, and only an
     /// actor selection can reach a new process there.
-    public void callFormerMember(String hostAndPort, Message message) {
+    public void sendToFormerMember(String hostAndPort, Message message) {
         ActorSelection receiver = classic.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
         new FrameEncoder(limits)
                 .encode(localIdentity.header(null), List.of(new FramedMessage(message, Timing.NONE)))
@@ -156,7 +156,7 @@ public final class FrameGreeter implements AddressSender {
     /// Also tries to send a heartbeat directly to the link port of the other node. Pekko remoting delivers nothing
     /// until both nodes can reach each other by name. The name of a restarted pod resolves to its old address for a
     /// while, so the pod must report its new address itself.
-    private void sendAhead(FrameLinks opened, String hostAndPort, Frame frame) {
+    private void sendToLinkPort(FrameLinks opened, String hostAndPort, Frame frame) {
         String host = hostAndPort.substring(0, hostAndPort.lastIndexOf(':'));
         opened.tryToSend(hostAndPort, new FrameLinks.Place(host, commonPort, null), frame);
     }
@@ -172,7 +172,7 @@ public final class FrameGreeter implements AddressSender {
 
     /// Tries to send a frame over a link. Returns true if the link accepted the frame or the frame was dropped, and
     /// false if the frame needs Pekko remoting.
-    private boolean isLinked(String hostAndPort, Frame frame) {
+    private boolean sendOrDropOnLink(String hostAndPort, Frame frame) {
         FrameLinks opened = links;
         if (opened == null) {
             return false;
@@ -209,7 +209,7 @@ public final class FrameGreeter implements AddressSender {
 
         @Override
         public void accept(Frame frame) {
-            if (!isLinked(hostAndPort, frame)) {
+            if (!sendOrDropOnLink(hostAndPort, frame)) {
                 Remote known = remote;
                 String address = peers.of(hostAndPort);
                 if (!known.address.equals(address)) {

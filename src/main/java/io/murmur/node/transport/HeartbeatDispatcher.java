@@ -7,12 +7,12 @@ import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
-import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
+import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.LevelSupported;
-import io.murmur.cluster.features.LevelTold;
+import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Message;
@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class HeartbeatDispatcher implements MembershipMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatDispatcher.class);
-    private static final long HEARD_NANOS = 100_000_000;
-    private static final long LOG_NANOS = 10_000_000_000L;
+    private static final long REPORT_INTERVAL_NANOS = 100_000_000;
+    private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
 
     /// Opens links to other nodes.
     @FunctionalInterface
@@ -52,7 +52,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     private final PeerAddresses peers;
     private final RecoveryState recoveries;
     private final BiConsumer<FrameHeader, EpochFrame> epochs;
-    private final Map<NodeId, Long> toldNanos = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> reportedNanos = new ConcurrentHashMap<>();
     private final Map<String, Long> loggedNanos = new TreeMap<>();
     private volatile @Nullable ActorRef<MembershipActor.Command> membership;
     private volatile @Nullable DuplicateNodes duplicates;
@@ -79,13 +79,13 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     public void open(
             ActorRef<MembershipActor.Command> actor,
             LinkMaker linkMaker,
-            DuplicateNodes watch,
+            DuplicateNodes duplicateNodes,
             FeatureTracker tracker,
             PlainPorts ports) {
         plainPorts = ports;
         features = tracker;
         links = linkMaker;
-        duplicates = watch;
+        duplicates = duplicateNodes;
         membership = actor;
     }
 
@@ -93,24 +93,24 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     public void greeted(FrameHeader header, Message message) {
         ActorRef<MembershipActor.Command> members = membership;
         FeatureTracker tracker = features;
-        DuplicateNodes watch = duplicates;
+        DuplicateNodes duplicateNodes = duplicates;
         PlainPorts ports = plainPorts;
         switch (message) {
-            case BootstrapMessage.Question question -> {
-                peers.callsItself(question.from().name(), question.replyTo());
-                bootstrap.tell(new BootstrapActor.Command.HearQuestion(question));
+            case BootstrapMessage.Request request -> {
+                peers.addressReported(request.from().name(), request.replyTo());
+                bootstrap.tell(new BootstrapActor.Command.HearQuestion(request));
             }
             case BootstrapMessage.Answer answer -> bootstrap.tell(new BootstrapActor.Command.HearAnswer(answer));
             case Heartbeat heartbeat
             when members != null -> {
                 if (tracker != null) {
-                    tracker.greeted(header);
+                    tracker.heartbeatReceived(header);
                 }
                 if (tracker != null && tracker.isOutdated(header)) {
-                    noteOutdated(heartbeat);
+                    logOutdated(heartbeat);
                 } else if (recoveries.admits(
                         heartbeat.self().node(), heartbeat.self().incarnation())) {
-                    peers.isAtHost(
+                    peers.hostReported(
                             heartbeat.self().name(), heartbeat.endpoints().host());
                     noteFound();
                     members.tell(new MembershipActor.Command.HearHeartbeat(
@@ -123,13 +123,13 @@ public final class HeartbeatDispatcher implements MembershipMessages {
                 }
             }
             case LevelSupported level when tracker != null -> tracker.supports(header, level);
-            case LevelTold level when tracker != null -> tracker.told(header, level);
-            case ObservedAddress sighting when watch != null -> watch.hear(header.sender(), sighting);
-            case PlainPortTold told
+            case LevelAnnouncement level when tracker != null -> tracker.levelReported(header, level);
+            case ObservedAddress observed when duplicateNodes != null -> duplicateNodes.hear(header.sender(), observed);
+            case PlainPortAnnouncement reported
             when ports != null ->
-                ports.hear(header.sender().node(), header.sender().boot(), told);
+                ports.hear(header.sender().node(), header.sender().boot(), reported);
             case EpochFrame frame -> epochs.accept(header, frame);
-            case Recovery told -> recoveries.hear(header.sender(), told);
+            case Recovery reported -> recoveries.hear(header.sender(), reported);
             case LinkAt(var address, var port) -> links.reach(header.sender(), port, address);
             case LinkOffered(var port) -> links.reach(header.sender(), port, null);
             default -> LOG.debug("There is no handler for {} yet", message);
@@ -138,7 +138,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
 
     /// Logs that a node runs an outdated version. This node ignores its heartbeats, so its start is never confirmed
     /// and its replicas do not serve.
-    private void noteOutdated(Heartbeat heartbeat) {
+    private void logOutdated(Heartbeat heartbeat) {
         if (mayLog(heartbeat.self().node().toString())) {
             LOG.warn(
                     "Ignoring a peer: node {} runs a version that lacks features which the cluster uses; upgrade it",
@@ -147,9 +147,9 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     }
 
     private void noteFound() {
-        DuplicateNodes watch = duplicates;
-        if (watch != null) {
-            watch.found();
+        DuplicateNodes duplicateNodes = duplicates;
+        if (duplicateNodes != null) {
+            duplicateNodes.found();
         }
     }
 
@@ -158,10 +158,10 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     @Override
     public void heard(NodeId sender) {
         long now = System.nanoTime();
-        Long told = toldNanos.get(sender);
+        Long reported = reportedNanos.get(sender);
         ActorRef<MembershipActor.Command> members = membership;
-        if (members != null && (told == null || now - told > HEARD_NANOS)) {
-            toldNanos.put(sender, now);
+        if (members != null && (reported == null || now - reported > REPORT_INTERVAL_NANOS)) {
+            reportedNanos.put(sender, now);
             members.tell(new MembershipActor.Command.HearFrames(List.of(sender)));
         }
     }
@@ -170,23 +170,23 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     /// all frames of members, and those log lines would bury the line that explains its state.
     @Override
     public void dropped(@Nullable FrameHeader header, String detail) {
-        String whose = header == null ? "" : header.sender().node().toString();
-        if (membership != null && mayLog(whose)) {
+        String senderId = header == null ? "" : header.sender().node().toString();
+        if (membership != null && mayLog(senderId)) {
             LOG.info("Dropped: {} (further drops from this sender are only counted, see murmur_frames_dropped)", detail);
         }
     }
 
-    private synchronized boolean mayLog(String whose) {
+    private synchronized boolean mayLog(String senderId) {
         long now = System.nanoTime();
-        Long last = loggedNanos.get(whose);
-        if (last != null && now - last < LOG_NANOS) {
+        Long last = loggedNanos.get(senderId);
+        if (last != null && now - last < LOG_INTERVAL_NANOS) {
             return false;
         }
         // Limit the memory use, because frames from outside the cluster may name any number of senders.
         if (loggedNanos.size() > 1_000) {
             loggedNanos.clear();
         }
-        loggedNanos.put(whose, now);
+        loggedNanos.put(senderId, now);
         return true;
     }
 }

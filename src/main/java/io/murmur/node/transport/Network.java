@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public interface Network {
 
     /// The implementation that uses the operating system.
-    Network OF_SYSTEM = new Network() {
+    Network SYSTEM = new Network() {
         @Override
         public List<InetAddress> addressesOf(String host) {
             try {
@@ -49,7 +49,7 @@ public interface Network {
             }
             socket.connect(InetAddress.ofLiteral("192.0.2.1"), 9);
             return socket.getLocalAddress().getHostAddress();
-        } catch (IOException | UncheckedIOException noWay) {
+        } catch (IOException | UncheckedIOException noRoute) {
             return null;
         }
     }

@@ -30,19 +30,19 @@ public final class NetworkCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkCheck.class);
     private static final int LOOKUPS_AT_ONCE = 16;
-    private static final long PATIENCE_MILLIS = 2_000;
+    private static final long TIMEOUT_MILLIS = 2_000;
     private static final String REMEDY =
             "; set murmur.node.bind to 0.0.0.0, or to the address" + " under which the others reach this node";
 
     private final Network network;
     private final NodePlace place;
-    private final Map<String, List<InetAddress>> known;
+    private final Map<String, List<InetAddress>> resolved;
     private final Problems problems = new Problems();
 
-    private NetworkCheck(Network network, NodePlace place, Map<String, List<InetAddress>> known) {
+    private NetworkCheck(Network network, NodePlace place, Map<String, List<InetAddress>> resolved) {
         this.network = network;
         this.place = place;
-        this.known = known;
+        this.resolved = resolved;
     }
 
     /// Throws if a setting cannot work. Logs a warning if a setting works only with a tunnel or proxy on this
@@ -54,7 +54,7 @@ public final class NetworkCheck {
             TreeSet<String> hosts =
                     nodes.stream().map(NodeAddress::host).collect(Collectors.toCollection(TreeSet::new));
             hosts.add(place.bindHost());
-            new NetworkCheck(network, place, lookUp(hosts, network)).judge(nodes);
+            new NetworkCheck(network, place, lookUp(hosts, network)).check(nodes);
         }
     }
 
@@ -64,17 +64,17 @@ public final class NetworkCheck {
         ExecutorService threads = Executors.newFixedThreadPool(
                 Math.min(hosts.size(), LOOKUPS_AT_ONCE),
                 Thread.ofPlatform().name("murmur-lookup-", 0).daemon(true).factory());
-        Map<String, List<InetAddress>> known = new LinkedHashMap<>();
+        Map<String, List<InetAddress>> resolved = new LinkedHashMap<>();
         try {
             List<String> names = List.copyOf(hosts);
             List<Future<List<InetAddress>>> answers = threads.invokeAll(
                     names.stream()
                             .<Callable<List<InetAddress>>>map(host -> () -> network.addressesOf(host))
                             .toList(),
-                    PATIENCE_MILLIS,
+                    TIMEOUT_MILLIS,
                     TimeUnit.MILLISECONDS);
             for (int at = 0; at < names.size(); at++) {
-                known.put(
+                resolved.put(
                         names.get(at),
                         answers.get(at).isCancelled()
                                 ? List.of()
@@ -85,23 +85,23 @@ public final class NetworkCheck {
         } finally {
             threads.shutdownNow();
         }
-        return known;
+        return resolved;
     }
 
     private List<InetAddress> addressesOf(String host) {
-        return known.getOrDefault(host, List.of());
+        return resolved.getOrDefault(host, List.of());
     }
 
-    private void judge(List<NodeAddress> nodes) throws BadSettings {
+    private void check(List<NodeAddress> nodes) throws BadSettings {
         List<NodeAddress> others =
                 nodes.stream().filter(node -> !node.equals(place.address())).toList();
-        others.forEach(this::judgeOther);
-        judgeBind(others);
+        others.forEach(this::checkOther);
+        checkBind(others);
         problems.throwIfAny();
     }
 
     /// Rejects the entry of another node if its address leads to this node's own port.
-    private void judgeOther(NodeAddress other) {
+    private void checkOther(NodeAddress other) {
         if (other.port() == place.internalPort()
                 && addressesOf(other.host()).stream().anyMatch(address -> network.isOwn(address) && isBound(address))) {
             problems.add("murmur.cluster.nodes has " + other + ", which leads to this node itself, and murmur.node.name"
@@ -116,35 +116,35 @@ public final class NetworkCheck {
 
     /// Rejects a bind address that the other nodes cannot reach. An explicitly configured loopback address causes
     /// only a warning, because a tunnel or proxy may run beside the node.
-    private void judgeBind(List<NodeAddress> others) {
+    private void checkBind(List<NodeAddress> others) {
         String host = place.bindHost();
         List<InetAddress> bound = addressesOf(host);
         NodeAddress remote = others.stream()
-                .filter(other -> isElsewhere(addressesOf(other.host())))
+                .filter(other -> isRemote(addressesOf(other.host())))
                 .findFirst()
                 .orElse(null);
         if (remote != null && !bound.isEmpty() && bound.stream().allMatch(InetAddress::isLoopbackAddress)) {
-            String sentence = "murmur.node.bind is " + shown(host) + ", where only this machine reaches the node, but "
+            String message = "murmur.node.bind is " + shown(host) + ", where only this machine reaches the node, but "
                     + remote + " is another machine" + REMEDY;
             if (place.bindIsChosen() && (host.equals("localhost") || isLiteral(host))) {
-                LOG.warn("{}", sentence);
+                LOG.warn("{}", message);
             } else {
-                problems.add(sentence);
+                problems.add(message);
             }
         } else if (remote == null
                 && !bound.isEmpty()
-                && isUnheard(addressesOf(place.address().host()))) {
+                && isLocalButNotBound(addressesOf(place.address().host()))) {
             problems.add("murmur.node.bind is " + shown(host) + ", but murmur.cluster.nodes has this node at "
                     + shown(place.address().host()) + REMEDY);
         }
     }
 
-    private boolean isElsewhere(List<InetAddress> addresses) {
+    private boolean isRemote(List<InetAddress> addresses) {
         return !addresses.isEmpty() && addresses.stream().noneMatch(network::isOwn);
     }
 
     /// Returns whether all the addresses belong to this machine, but the node listens on none of them.
-    private boolean isUnheard(List<InetAddress> addresses) {
+    private boolean isLocalButNotBound(List<InetAddress> addresses) {
         return !addresses.isEmpty()
                 && addresses.stream().allMatch(address -> network.isOwn(address) && !isBound(address));
     }

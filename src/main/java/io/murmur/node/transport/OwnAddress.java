@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// sends heartbeats to that process, so no other node could report the duplicate to it.
 public final class OwnAddress {
 
-    private static final int MILLIS_MAX = 1_000;
+    private static final int TIMEOUT_MILLIS = 1_000;
 
     private final URI server;
     private final @Nullable ServerTls tls;
@@ -50,8 +50,8 @@ public final class OwnAddress {
             health.disconnect();
             return process == null
                     ? duplicateOfFirstRelease()
-                    : sentenceIf(process.startsWith(node), process.endsWith(boot));
-        } catch (IOException nobody) {
+                    : messageIfDuplicate(process.startsWith(node), process.endsWith(boot));
+        } catch (IOException unreachable) {
             return null;
         }
     }
@@ -61,8 +61,8 @@ public final class OwnAddress {
     private @Nullable String duplicateOfFirstRelease() throws IOException {
         HttpURLConnection status = connectionTo("/status");
         try (InputStream answer = status.getInputStream()) {
-            NodeStatus.Self there = StatusJson.read(answer.readAllBytes()).node();
-            return sentenceIf(there.id().equals(node), there.boot().equals(boot));
+            NodeStatus.Self remote = StatusJson.read(answer.readAllBytes()).node();
+            return messageIfDuplicate(remote.id().equals(node), remote.boot().equals(boot));
         } finally {
             status.disconnect();
         }
@@ -74,12 +74,12 @@ public final class OwnAddress {
         if (tls != null && connection instanceof HttpsURLConnection encrypted) {
             encrypted.setSSLSocketFactory(tls.certificates().context().getSocketFactory());
         }
-        connection.setConnectTimeout(MILLIS_MAX);
-        connection.setReadTimeout(MILLIS_MAX);
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
         return connection;
     }
 
-    private @Nullable String sentenceIf(boolean isSameNode, boolean isSameProcess) {
+    private @Nullable String messageIfDuplicate(boolean isSameNode, boolean isSameProcess) {
         return isSameNode && !isSameProcess
                 ? "another process runs as this node at " + server.getAuthority()
                         + ", where the other nodes expect it: this process has a copy of its data directory. Delete the"

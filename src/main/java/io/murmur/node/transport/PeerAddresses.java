@@ -27,19 +27,19 @@ public final class PeerAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
     /// Every n-th heartbeat to a node that has not replied yet is sent to all forms of its address. This constant is
     /// n.
-    private static final int OTHERWISE_EACH = 4;
+    private static final int TRY_ALL_FORMS_EVERY = 4;
 
-    private volatile Map<String, NodeAddress> declared = Collections.emptyMap();
+    private volatile Map<String, NodeAddress> configured = Collections.emptyMap();
     private final Network network;
     private final Executor lookups;
     private final AtomicBoolean lookingUp = new AtomicBoolean();
     /// The address that each node uses for itself, keyed by its configured address.
-    private final Map<String, String> answering = new ConcurrentHashMap<>();
+    private final Map<String, String> selfReported = new ConcurrentHashMap<>();
     /// The other forms of each address, keyed by the configured address.
-    private final Map<String, List<String>> otherwise = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> otherForms = new ConcurrentHashMap<>();
     private final Map<String, Integer> greetings = new ConcurrentHashMap<>();
     /// The error messages about nodes that report a wrong address, keyed by the name of the node.
-    private final Map<String, String> strangers = new ConcurrentHashMap<>();
+    private final Map<String, String> mismatches = new ConcurrentHashMap<>();
 
     /// Creates the mapping from the configured addresses.
     ///
@@ -54,25 +54,25 @@ public final class PeerAddresses {
     void follow(List<NodeAddress> nodes) {
         Map<String, NodeAddress> byName = new TreeMap<>();
         nodes.forEach(node -> byName.put(node.name(), node));
-        declared = byName;
+        configured = byName;
     }
 
     /// Returns the address that Pekko remoting must use for the node that is configured at `target`.
     public String of(String target) {
-        return answering.getOrDefault(target, target);
+        return selfReported.getOrDefault(target, target);
     }
 
     /// Returns the addresses to which a heartbeat or bootstrap message is sent. For a node that has not replied yet,
     /// the result periodically includes all forms of its address. Does not block.
     List<String> forGreeting(String target) {
-        if (answering.containsKey(target) || !isDeclared(target)) {
+        if (selfReported.containsKey(target) || !isConfigured(target)) {
             return List.of(of(target));
         }
-        if (greetings.merge(target, 1, Integer::sum) % OTHERWISE_EACH != 0) {
+        if (greetings.merge(target, 1, Integer::sum) % TRY_ALL_FORMS_EVERY != 0) {
             return List.of(target);
         }
-        inBackground(() -> otherwise.put(target, otherFormsOf(target)));
-        List<String> all = new ArrayList<>(otherwise.getOrDefault(target, List.of()));
+        inBackground(() -> otherForms.put(target, otherFormsOf(target)));
+        List<String> all = new ArrayList<>(otherForms.getOrDefault(target, List.of()));
         all.addFirst(target);
         return all;
     }
@@ -112,37 +112,37 @@ public final class PeerAddresses {
 
     /// Returns whether `target` is a configured address. Other forms are tried only for configured addresses. A reply
     /// goes exactly to the address that the sender has given.
-    private boolean isDeclared(String target) {
-        return declared.values().stream().anyMatch(node -> node.target().equals(target));
+    private boolean isConfigured(String target) {
+        return configured.values().stream().anyMatch(node -> node.target().equals(target));
     }
 
     /// Records the host that a member has reported for itself.
-    void isAtHost(String name, String host) {
-        NodeAddress node = declared.get(name);
+    void hostReported(String name, String host) {
+        NodeAddress node = configured.get(name);
         if (node != null) {
-            callsItself(name, host + ":" + node.port());
+            addressReported(name, host + ":" + node.port());
         }
     }
 
     /// Records the address that a node has reported for itself. Does not block.
-    void callsItself(String name, String target) {
-        NodeAddress node = declared.get(name);
-        if (node == null || target.equals(answering.get(node.target()))) {
+    void addressReported(String name, String target) {
+        NodeAddress node = configured.get(name);
+        if (node == null || target.equals(selfReported.get(node.target()))) {
             return;
         }
         if (HostName.canonical(target).equals(HostName.canonical(node.target()))) {
             accept(node, target);
         } else {
-            inBackground(() -> judge(node, target));
+            inBackground(() -> checkReportedAddress(node, target));
         }
     }
 
     private void accept(NodeAddress node, String target) {
-        answering.put(node.target(), target);
-        strangers.remove(node.name());
+        selfReported.put(node.target(), target);
+        mismatches.remove(node.name());
     }
 
-    private void judge(NodeAddress node, String target) {
+    private void checkReportedAddress(NodeAddress node, String target) {
         int colon = target.lastIndexOf(':');
         boolean isSamePort = target.substring(colon + 1).equals(Integer.toString(node.port()));
         if (isSamePort
@@ -153,15 +153,15 @@ public final class PeerAddresses {
             accept(node, target);
             return;
         }
-        String sentence = "a node named " + node.name() + " reports the address " + target + ", but"
+        String message = "a node named " + node.name() + " reports the address " + target + ", but"
         + " murmur.cluster.nodes has " + node + " here; configure the same address on both nodes";
-        if (!sentence.equals(strangers.put(node.name(), sentence))) {
-            LOG.warn("{}", sentence);
+        if (!message.equals(mismatches.put(node.name(), message))) {
+            LOG.warn("{}", message);
         }
     }
 
     /// Returns what is wrong with the address that a node has reported, or null if nothing is wrong.
-    public @Nullable String complaintAbout(String name) {
-        return strangers.get(name);
+    public @Nullable String mismatchOf(String name) {
+        return mismatches.get(name);
     }
 }

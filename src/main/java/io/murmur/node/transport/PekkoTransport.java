@@ -20,7 +20,7 @@ import org.apache.pekko.cluster.typed.JoinSeedNodes;
 /// nodes are alive, but no part of Murmur waits for it. Thread-safe.
 public final class PekkoTransport {
 
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final ActorSystem<?> system;
     private final Cluster cluster;
@@ -56,8 +56,8 @@ public final class PekkoTransport {
         AtomicBoolean last = new AtomicBoolean();
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(
-                        LOOK,
-                        LOOK,
+                        POLL_INTERVAL,
+                        POLL_INTERVAL,
                         () -> {
                             boolean joined = isJoined();
                             if (last.getAndSet(joined) != joined) {
@@ -81,9 +81,9 @@ public final class PekkoTransport {
         Address address = addressOf(target);
         for (Member member : cluster.state().getMembers()) {
             if (member.address().equals(address)) {
-                boolean silent = cluster.state().getUnreachable().contains(member);
+                boolean isUnreachable = cluster.state().getUnreachable().contains(member);
                 String status = member.status().toString().toLowerCase(Locale.ROOT);
-                return silent ? status + ", unreachable" : status;
+                return isUnreachable ? status + ", unreachable" : status;
             }
         }
         return "none";

@@ -18,11 +18,11 @@ import javax.net.ssl.SSLEngine;
 /// next attempt, a fifth of a second later.
 final class PlainPeers {
 
-    private static final int MILLIS_MAX = 2_000;
+    private static final int TIMEOUT_MILLIS = 2_000;
 
     private final NodeTls tls;
     private final Set<InetSocketAddress> plain = ConcurrentHashMap.newKeySet();
-    private final Set<InetSocketAddress> asked = ConcurrentHashMap.newKeySet();
+    private final Set<InetSocketAddress> probing = ConcurrentHashMap.newKeySet();
 
     PlainPeers(NodeTls tls) {
         this.tls = tls;
@@ -32,13 +32,13 @@ final class PlainPeers {
     /// background. Does not block.
     boolean contains(String host, int port) {
         InetSocketAddress address = InetSocketAddress.createUnresolved(host, port);
-        if (asked.add(address)) {
-            Thread.startVirtualThread(() -> ask(address));
+        if (probing.add(address)) {
+            Thread.startVirtualThread(() -> probe(address));
         }
         return plain.contains(address);
     }
 
-    private void ask(InetSocketAddress address) {
+    private void probe(InetSocketAddress address) {
         try {
             if (isPlain(address)) {
                 plain.add(address);
@@ -46,26 +46,26 @@ final class PlainPeers {
                 plain.remove(address);
             }
         } finally {
-            asked.remove(address);
+            probing.remove(address);
         }
     }
 
     /// Probes a node. Returns false if the node is not listening, because it may use TLS when it comes back.
     private boolean isPlain(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), MILLIS_MAX);
-            socket.setSoTimeout(MILLIS_MAX);
-            return hangsUp(socket, tls.connecting(address.getHostString(), address.getPort()));
+            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            return closesOnHandshake(socket, tls.connecting(address.getHostString(), address.getPort()));
         } catch (IOException absent) {
             return false;
         }
     }
 
-    private static boolean hangsUp(Socket socket, SSLEngine engine) throws IOException {
-        ByteBuffer greeting = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
-        engine.wrap(ByteBuffer.allocate(0), greeting);
+    private static boolean closesOnHandshake(Socket socket, SSLEngine engine) throws IOException {
+        ByteBuffer clientHello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), clientHello);
         try {
-            socket.getOutputStream().write(greeting.array(), 0, greeting.position());
+            socket.getOutputStream().write(clientHello.array(), 0, clientHello.position());
             return socket.getInputStream().read() < 0;
         } catch (SocketTimeoutException silent) {
             return false;

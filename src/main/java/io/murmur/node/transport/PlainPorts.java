@@ -1,6 +1,6 @@
 package io.murmur.node.transport;
 
-import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
+import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// behaves like one Redis server with all keys. Thread-safe.
 public final class PlainPorts {
 
-    private static final PlainPortTold UNKNOWN = new PlainPortTold(0, false, false);
+    private static final PlainPortAnnouncement UNKNOWN = new PlainPortAnnouncement(0, false, false);
 
-    private record Heard(long boot, PlainPortTold told) {}
+    private record Received(long boot, PlainPortAnnouncement report) {}
 
     private final Supplier<@Nullable MembershipView> members;
     private final IntSupplier port;
     private final BooleanSupplier isServing;
-    private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
+    private final Map<NodeId, Received> received = new ConcurrentHashMap<>();
     private volatile boolean hasSentinelClients;
 
     /// @param members supplies the latest membership view, or null before the first view
@@ -36,19 +36,19 @@ public final class PlainPorts {
     }
 
     /// Returns the report that this node sends to the other members.
-    public PlainPortTold own() {
-        return new PlainPortTold(port.getAsInt(), isServing.getAsBoolean(), hasSentinelClients);
+    public PlainPortAnnouncement own() {
+        return new PlainPortAnnouncement(port.getAsInt(), isServing.getAsBoolean(), hasSentinelClients);
     }
 
     /// Records the report of a process. While a member is unreachable, the report of any of its processes is
     /// recorded, because a new process reports before membership accepts it. While the accepted process is reachable,
     /// a second process such as a copy is ignored.
-    void hear(NodeId node, long boot, PlainPortTold told) {
+    void hear(NodeId node, long boot, PlainPortAnnouncement report) {
         MembershipView view = members.get();
         MemberView member = view == null ? null : view.member(node);
         if (member != null && (!member.reachable() || isAccepted(member, boot))) {
-            heard.put(node, new Heard(boot, told));
-            if (told.hasSentinelClients()) {
+            received.put(node, new Received(boot, report));
+            if (report.hasSentinelClients()) {
                 noteSentinelClient();
             }
         }
@@ -56,11 +56,11 @@ public final class PlainPorts {
 
     /// Returns the last report from the accepted process of another member. The port is 0 if that process has not
     /// reported yet.
-    public PlainPortTold of(NodeId node) {
+    public PlainPortAnnouncement of(NodeId node) {
         MembershipView view = members.get();
         MemberView member = view == null ? null : view.member(node);
-        Heard last = heard.get(node);
-        return member != null && last != null && isAccepted(member, last.boot()) ? last.told() : UNKNOWN;
+        Received last = received.get(node);
+        return member != null && last != null && isAccepted(member, last.boot()) ? last.report() : UNKNOWN;
     }
 
     /// Records that the cluster has a Sentinel client. Nodes pass this flag on to each other, so it stays set until

@@ -20,36 +20,36 @@ import org.slf4j.LoggerFactory;
 public final class StuckConnections {
 
     private static final Logger LOG = LoggerFactory.getLogger(StuckConnections.class);
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     /// The number of failed retransmissions after which a connection is closed. It equals 1.5 seconds of silence at
     /// the shortest retransmission timeout of 200 ms.
     private static final int RETRANSMISSIONS_MIN = 3;
 
-    private volatile Set<Integer> silentPorts = Set.of();
+    private volatile Set<Integer> unreachablePorts = Set.of();
 
     /// Starts to check the connections every second.
     public StuckConnections(ActorSystem<?> system) {
-        var _ = system.scheduler().scheduleWithFixedDelay(LOOK, LOOK, this::look, system.executionContext());
+        var _ = system.scheduler().scheduleWithFixedDelay(CHECK_INTERVAL, CHECK_INTERVAL, this::check, system.executionContext());
     }
 
     /// Sets the ports of the unreachable nodes.
-    public void listenFor(Set<Integer> ports) {
-        silentPorts = Set.copyOf(ports);
+    public void setUnreachablePorts(Set<Integer> ports) {
+        unreachablePorts = Set.copyOf(ports);
     }
 
-    private void look() {
-        Set<Integer> ports = silentPorts;
+    private void check() {
+        Set<Integer> ports = unreachablePorts;
         if (!ports.isEmpty()) {
             // The check reads files, so it needs a thread that may block.
-            Thread.startVirtualThread(() -> end(ports));
+            Thread.startVirtualThread(() -> closeStuck(ports));
         }
     }
 
-    private static void end(Set<Integer> ports) {
+    private static void closeStuck(Set<Integer> ports) {
         try {
-            int ended = end(ports, RETRANSMISSIONS_MIN);
-            if (ended > 0) {
-                LOG.info("Closed {} stuck connections to unreachable nodes; reconnecting", ended);
+            int closed = closeStuck(ports, RETRANSMISSIONS_MIN);
+            if (closed > 0) {
+                LOG.info("Closed {} stuck connections to unreachable nodes; reconnecting", closed);
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("Connections to unreachable nodes cannot be checked", e);
@@ -59,7 +59,7 @@ public final class StuckConnections {
     /// Closes the connections to `ports` that have at least `retransmissionsMin` failed retransmissions.
     ///
     /// @return the number of closed connections
-    static int end(Set<Integer> ports, int retransmissionsMin) throws IOException {
+    static int closeStuck(Set<Integer> ports, int retransmissionsMin) throws IOException {
         Set<String> stuck = TcpTable.read().stream()
                 .filter(connection -> ports.contains(connection.remotePort()))
                 .filter(connection -> connection.retransmissions() >= retransmissionsMin)

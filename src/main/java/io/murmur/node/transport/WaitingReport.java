@@ -20,34 +20,34 @@ import org.jspecify.annotations.Nullable;
 /// nodes and reports why they do not reply. Thread-safe.
 public final class WaitingReport implements AutoCloseable {
 
-    private static final long LOOK_SECONDS = 4;
+    private static final long CHECK_INTERVAL_SECONDS = 4;
     private static final int EXPLAINED_MAX = 8;
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
     private record Waiting(String detail, List<String> names) {}
 
-    private final Consumer<String> teller;
+    private final Consumer<String> listener;
     private final ClusterSettings cluster;
     private final PeerAddresses peers;
     private final Network network;
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-waiting").daemon(true).factory());
     private @Nullable Waiting now;
 
     /// Starts the periodic checks of the awaited nodes. Nothing is reported before the first call of [#waitFor].
     ///
-    /// @param teller receives each message and must not block
-    public WaitingReport(Consumer<String> teller, ClusterSettings cluster, PeerAddresses peers, Network network) {
-        this.teller = teller;
+    /// @param listener receives each message and must not block
+    public WaitingReport(Consumer<String> listener, ClusterSettings cluster, PeerAddresses peers, Network network) {
+        this.listener = listener;
         this.cluster = cluster;
         this.peers = peers;
         this.network = network;
-        var _ = looks.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     public synchronized void waitFor(String detail, List<String> names) {
         now = new Waiting(detail, names);
-        teller.accept(detail);
+        listener.accept(detail);
     }
 
     /// Stops the reports until the next [#waitFor].
@@ -59,7 +59,7 @@ public final class WaitingReport implements AutoCloseable {
         return now;
     }
 
-    private void look() {
+    private void check() {
         Waiting seen = current();
         if (seen != null && !seen.names.isEmpty()) {
             String reasons = seen.names.stream()
@@ -73,9 +73,9 @@ public final class WaitingReport implements AutoCloseable {
 
     /// Returns why an awaited node does not reply, and what the operator should check. Blocks.
     private String reason(NodeAddress node) {
-        String complaint = peers.complaintAbout(node.name());
-        if (complaint != null) {
-            return complaint;
+        String mismatch = peers.mismatchOf(node.name());
+        if (mismatch != null) {
+            return mismatch;
         }
         List<InetAddress> addresses = network.addressesOf(node.host());
         if (addresses.isEmpty()) {
@@ -88,7 +88,7 @@ public final class WaitingReport implements AutoCloseable {
         } catch (ConnectException refused) {
             return "nothing is listening at " + node.target() + ": start " + node.name()
             + ", or check its murmur.node.bind";
-        } catch (SocketTimeoutException silent) {
+        } catch (SocketTimeoutException timeout) {
             return "the connection to " + node.target() + " timed out: the machine is off, or a firewall blocks it";
         } catch (IOException failed) {
             return node.target() + " cannot be reached: " + failed.getMessage();
@@ -97,12 +97,12 @@ public final class WaitingReport implements AutoCloseable {
 
     private synchronized void explain(Waiting seen, String reasons) {
         if (seen.equals(now)) {
-            teller.accept(seen.detail + ". " + reasons);
+            listener.accept(seen.detail + ". " + reasons);
         }
     }
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

@@ -28,22 +28,22 @@ import org.slf4j.LoggerFactory;
 public final class CertificateWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
-    private static final Duration EVERY = Duration.ofSeconds(10);
-    private static final Duration AGAIN = Duration.ofDays(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration LOG_INTERVAL = Duration.ofDays(1);
 
     private final Certificates certificates;
-    private final Duration early;
+    private final Duration expiryWarning;
     /// The time at which each message was last logged. Used by one thread at a time.
     private final Map<String, Instant> logged = new HashMap<>();
     private volatile CertificateState state;
     /// The problems of the certificate that is in use.
     private volatile List<Flaw> flaws;
 
-    /// @param early how long before a certificate expires the warnings begin
-    CertificateWatch(Certificates certificates, Duration early, Instant now) {
+    /// @param expiryWarning how long before a certificate expires the warnings begin
+    CertificateWatch(Certificates certificates, Duration expiryWarning, Instant now) {
         this.certificates = certificates;
-        this.early = early;
-        this.state = certificates.state(now, early);
+        this.expiryWarning = expiryWarning;
+        this.state = certificates.state(now, expiryWarning);
         this.flaws = certificates.flaws(now);
     }
 
@@ -75,7 +75,7 @@ public final class CertificateWatch {
         List<Flaw> flaws = certificates.flaws(now);
         refuse(flaws.stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED));
         return Stream.concat(
-                        doubts(flaws), certificates.state(now, settings.tls().expiryWarning()).warnings().stream())
+                        warningsOf(flaws), certificates.state(now, settings.tls().expiryWarning()).warnings().stream())
                 .toList();
     }
 
@@ -104,54 +104,54 @@ public final class CertificateWatch {
 
     private static void refuse(Stream<Flaw> flaws) throws BadSettings {
         List<String> problems =
-                flaws.map(flaw -> "murmur.tls: " + flaw.sentence()).toList();
+                flaws.map(flaw -> "murmur.tls: " + flaw.message()).toList();
         if (!problems.isEmpty()) {
             throw new BadSettings(problems);
         }
     }
 
-    private static Stream<String> doubts(List<Flaw> flaws) {
+    private static Stream<String> warningsOf(List<Flaw> flaws) {
         return flaws.stream()
                 .filter(flaw -> flaw.effect() == Flaw.Effect.DOUBTFUL)
-                .map(Flaw::sentence);
+                .map(Flaw::message);
     }
 
     /// Starts to check the files for changes until the actor system stops.
     ///
     /// @param certificates null if the node does not use TLS. This method then returns null.
     public static @Nullable CertificateWatch start(
-            @Nullable Certificates certificates, Duration early, ActorSystem<?> system, NodeMetrics metrics) {
+            @Nullable Certificates certificates, Duration expiryWarning, ActorSystem<?> system, NodeMetrics metrics) {
         if (certificates == null) {
             return null;
         }
         Instant now = Instant.now();
-        CertificateWatch watch = new CertificateWatch(certificates, early, now);
-        doubts(certificates.flaws(now)).forEach(sentence -> LOG.warn("TLS: {}", sentence));
+        CertificateWatch watch = new CertificateWatch(certificates, expiryWarning, now);
+        warningsOf(certificates.flaws(now)).forEach(message -> LOG.warn("TLS: {}", message));
         watch.log(now);
         metrics.bindCertificates(() -> watch.state.secondsLeft(), () -> watch.state.isRefused());
-        watch.show(metrics);
+        watch.updateMetrics(metrics);
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(
-                        EVERY,
-                        EVERY,
+                        CHECK_INTERVAL,
+                        CHECK_INTERVAL,
                         () -> {
-                            watch.look(Instant.now());
-                            watch.show(metrics);
+                            watch.checkFiles(Instant.now());
+                            watch.updateMetrics(metrics);
                         },
                         system.executionContext());
         return watch;
     }
 
-    private void show(NodeMetrics metrics) {
-        metrics.showCertificateFlaws(state.reasons().stream()
+    private void updateMetrics(NodeMetrics metrics) {
+        metrics.setCertificateFlaws(state.reasons().stream()
                 .map(reason -> reason.name().toLowerCase(Locale.ROOT))
                 .toList());
     }
 
     /// Reloads the files if they have changed, and logs the problems that are due.
-    void look(Instant now) {
+    void checkFiles(Instant now) {
         certificates.refresh(now);
-        state = certificates.state(now, early);
+        state = certificates.state(now, expiryWarning);
         flaws = certificates.flaws(now);
         log(now);
     }
@@ -170,7 +170,7 @@ public final class CertificateWatch {
         return flaws.stream()
                 .filter(flaw ->
                         nodes == TlsMode.REQUIRED || (nodes != TlsMode.OFF && flaw.effect() == Flaw.Effect.REFUSED))
-                .map(Flaw::sentence)
+                .map(Flaw::message)
                 .findFirst()
                 .orElse(null);
     }
@@ -184,12 +184,12 @@ public final class CertificateWatch {
         logged.keySet().retainAll(current);
     }
 
-    private boolean isDue(String sentence, Instant now) {
-        Instant before = logged.get(sentence);
-        if (before != null && now.isBefore(before.plus(AGAIN))) {
+    private boolean isDue(String message, Instant now) {
+        Instant before = logged.get(message);
+        if (before != null && now.isBefore(before.plus(LOG_INTERVAL))) {
             return false;
         }
-        logged.put(sentence, now);
+        logged.put(message, now);
         return true;
     }
 }

@@ -8,19 +8,19 @@ import org.slf4j.LoggerFactory;
 /// Warns if the time of the whole cluster is or was wrong. Comparing the clocks of the nodes cannot detect this.
 /// There are two symptoms: the time jumps, or stored writes have timestamps in the future.
 ///
-/// Only one thread may call [#look]. The other methods may be called from any thread.
+/// Only one thread may call [#check]. The other methods may be called from any thread.
 public final class ClockWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
     /// The smallest difference that is reported. Smaller differences are NTP corrections or lie within the clock
     /// guard.
-    private static final long NOTED_MILLIS_MIN = 10_000;
+    private static final long REPORTED_MILLIS_MIN = 10_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final double MILLIS_PER_SECOND = 1_000;
 
-    private boolean hasLooked;
+    private boolean hasChecked;
     private long offsetMillis;
     private final AtomicLong jumpedMillis = new AtomicLong();
     private volatile long aheadMillis;
@@ -30,12 +30,12 @@ public final class ClockWatch {
     /// @param nanos the monotonic time
     /// @param wallMillis the cluster's time, on which most clocks agree
     /// @param writtenMillis the latest timestamp of a write on this node
-    public void look(long nanos, long wallMillis, long writtenMillis) {
+    public void check(long nanos, long wallMillis, long writtenMillis) {
         long offset = wallMillis - nanos / NANOS_PER_MILLI;
-        long jump = hasLooked ? offset - offsetMillis : 0;
-        hasLooked = true;
+        long jump = hasChecked ? offset - offsetMillis : 0;
+        hasChecked = true;
         offsetMillis = offset;
-        if (Math.abs(jump) >= NOTED_MILLIS_MIN) {
+        if (Math.abs(jump) >= REPORTED_MILLIS_MIN) {
             jumpedMillis.addAndGet(jump);
             LOG.warn(
                     "The time of the cluster has jumped {} by {}. Key expiry depends on this time, so check the"
@@ -45,7 +45,7 @@ public final class ClockWatch {
         }
         long ahead = writtenMillis - wallMillis;
         boolean wasAhead = aheadMillis > 0;
-        aheadMillis = ahead >= (wasAhead ? 0 : NOTED_MILLIS_MIN) ? ahead : 0;
+        aheadMillis = ahead >= (wasAhead ? 0 : REPORTED_MILLIS_MIN) ? ahead : 0;
         if (aheadMillis > 0 && !wasAhead) {
             LOG.warn(
                     "This node holds writes from {} in the future: the clocks were ahead, or are behind now. Keys whose"

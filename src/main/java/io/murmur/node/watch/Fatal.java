@@ -13,7 +13,7 @@ public final class Fatal implements Consumer<String> {
     public static final int EXIT_CODE = 70;
 
     private static final Logger LOG = LoggerFactory.getLogger(Fatal.class);
-    private static final long LOG_NANOS_MAX = 2_000_000_000;
+    private static final long LOG_TIMEOUT_NANOS = 2_000_000_000;
 
     /// Installs a handler that halts the process when a thread dies from an uncaught exception, because the node
     /// needs all its threads. Virtual threads run only nonessential tasks, so for them only an [Error] halts the
@@ -28,17 +28,17 @@ public final class Fatal implements Consumer<String> {
     }
 
     @Override
-    public void accept(String sentence) {
+    public void accept(String message) {
         // Logging blocks forever if the process that reads the log has stopped. So a second thread halts after a
         // timeout in any case.
         Thread.ofPlatform().name("murmur-end").daemon(true).start(() -> {
-            long until = System.nanoTime() + LOG_NANOS_MAX;
+            long until = System.nanoTime() + LOG_TIMEOUT_NANOS;
             while (System.nanoTime() < until) {
                 LockSupport.parkNanos(until - System.nanoTime());
             }
             Runtime.getRuntime().halt(EXIT_CODE);
         });
-        LOG.error("This node stops at once: {}", sentence);
+        LOG.error("This node stops at once: {}", message);
         Runtime.getRuntime().halt(EXIT_CODE);
     }
 }

@@ -26,7 +26,7 @@ public final class HeapGrowth {
     }
 
     private static void limit(MemoryPoolMXBean pool) {
-        pool.setUsageThreshold(usualBytes(pool.getUsage()));
+        pool.setUsageThreshold(defaultThreshold(pool.getUsage()));
         NotificationEmitter memory = (NotificationEmitter) ManagementFactory.getMemoryMXBean();
         memory.addNotificationListener(
                 (event, _) -> {
@@ -42,13 +42,13 @@ public final class HeapGrowth {
     /// the usage has grown by half, because each collection takes time in proportion to all live objects.
     private static void collect(MemoryPoolMXBean pool) {
         System.gc();
-        MemoryUsage left = pool.getUsage();
-        pool.setUsageThreshold(Math.min(left.getMax(), Math.max(usualBytes(left), left.getUsed() / 2 * 3)));
+        MemoryUsage remaining = pool.getUsage();
+        pool.setUsageThreshold(Math.min(remaining.getMax(), Math.max(defaultThreshold(remaining), remaining.getUsed() / 2 * 3)));
     }
 
     /// Returns the normal threshold, which is half of the initial space for old objects. Pages that were never
     /// written use no memory.
-    private static long usualBytes(MemoryUsage old) {
+    private static long defaultThreshold(MemoryUsage old) {
         return old.getInit() / 2;
     }
 }

@@ -32,32 +32,32 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
         }
     }
 
-    private final Consumer<String> lost;
+    private final Consumer<String> onFailure;
 
     /// Creates the root actor of a node.
     ///
-    /// @param lost called with a message when an actor or the whole actor system has stopped
-    public static Behavior<Command> create(Consumer<String> lost) {
+    /// @param onFailure called with a message when an actor or the whole actor system has stopped
+    public static Behavior<Command> create(Consumer<String> onFailure) {
         return Behaviors.setup(context -> {
-            context.spawn(sentinel(lost), "sentinel");
-            return new NodeGuardian(context, lost);
+            context.spawn(sentinel(onFailure), "sentinel");
+            return new NodeGuardian(context, onFailure);
         });
     }
 
     /// Creates an actor that detects the end of the actor system, whatever the cause. It stops together with the
     /// other actors, and does not wait for those that are slow to stop.
-    private static Behavior<Void> sentinel(Consumer<String> lost) {
+    private static Behavior<Void> sentinel(Consumer<String> onFailure) {
         return Behaviors.receive(Void.class)
                 .onSignal(PostStop.class, _ -> {
-                    lost.accept("its actor system has terminated; the log above may show the cause");
+                    onFailure.accept("its actor system has terminated; the log above may show the cause");
                     return Behaviors.same();
                 })
                 .build();
     }
 
-    private NodeGuardian(ActorContext<Command> context, Consumer<String> lost) {
+    private NodeGuardian(ActorContext<Command> context, Consumer<String> onFailure) {
         super(context);
-        this.lost = lost;
+        this.onFailure = onFailure;
     }
 
     /// Starts an actor below `guardian` and waits until it exists.
@@ -85,14 +85,14 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     @Override
     public Behavior<Command> onSignal(Signal signal) throws Exception {
         return switch (signal) {
-            case ChildFailed failed -> lose(failed.getRef(), String.valueOf(failed.cause()));
-            case Terminated ended -> lose(ended.getRef(), "it terminated without an error");
+            case ChildFailed failed -> reportStopped(failed.getRef(), String.valueOf(failed.cause()));
+            case Terminated ended -> reportStopped(ended.getRef(), "it terminated without an error");
             default -> super.onSignal(signal);
         };
     }
 
-    private Behavior<Command> lose(ActorRef<Void> ref, String why) {
-        lost.accept("the actor " + ref.path().name() + " has stopped: " + why);
+    private Behavior<Command> reportStopped(ActorRef<Void> ref, String reason) {
+        onFailure.accept("the actor " + ref.path().name() + " has stopped: " + reason);
         return this;
     }
 }

@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
 /// @param heartbeatMillis the interval between heartbeats
 public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
 
-    private static final int HEARTBEATS_MORE = 2;
-    private static final int SILENCES = 6;
-    private static final int SILENCES_OF_RUNNING = 40;
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int EXTRA_HEARTBEATS = 2;
+    private static final int TIMEOUT_FACTOR = 6;
+    private static final int TIMEOUT_FACTOR_IF_RUNNING = 40;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int CONNECT_MILLIS = 500;
     private static final long PROBE_MILLIS = 1_000;
 
     /// This node's view of the other members.
     ///
-    /// @param silent the addresses of members that are unreachable in at least one direction
+    /// @param unreachable the addresses of members that are unreachable in at least one direction
     /// @param enough whether each partition has as many reachable replicas as writes in the default namespace need
-    public record Sight(List<InetSocketAddress> silent, boolean enough) {
-        public Sight {
-            silent = List.copyOf(silent);
+    public record View(List<InetSocketAddress> unreachable, boolean enough) {
+        public View {
+            unreachable = List.copyOf(unreachable);
         }
     }
 
@@ -46,41 +46,41 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
     /// Returns how long the node waits while its view does not change.
     ///
     /// @param running whether an unreachable member accepts connections
-    long millisMax(Sight sight, boolean running) {
-        if (sight.silent().isEmpty()) {
+    long millisMax(View view, boolean running) {
+        if (view.unreachable().isEmpty()) {
             return 0;
-        } else if (sight.enough()) {
+        } else if (view.enough()) {
             // After a quick restart, other nodes accept the new process only when the old process counts as
             // unreachable.
-            return running ? SILENCES * unreachableMillis : unreachableMillis + HEARTBEATS_MORE * heartbeatMillis;
+            return running ? TIMEOUT_FACTOR * unreachableMillis : unreachableMillis + EXTRA_HEARTBEATS * heartbeatMillis;
         }
-        return (running ? SILENCES_OF_RUNNING : SILENCES) * unreachableMillis;
+        return (running ? TIMEOUT_FACTOR_IF_RUNNING : TIMEOUT_FACTOR) * unreachableMillis;
     }
 
     /// Blocks until all members are reachable, the wait has timed out, or the thread is interrupted.
     ///
     /// @param waiting called periodically with the unreachable members whose process is running
-    public void await(Supplier<Sight> look, Consumer<List<InetSocketAddress>> waiting) {
+    public void await(Supplier<View> currentView, Consumer<List<InetSocketAddress>> waiting) {
         Running running = new Running();
         long begun = System.nanoTime();
         boolean enough = false;
         long probeAt = PROBE_MILLIS;
         while (!Thread.currentThread().isInterrupted()) {
-            Sight sight = look.get();
-            if (sight.enough() && !enough) {
+            View view = currentView.get();
+            if (view.enough() && !enough) {
                 // The remaining members are probably about to appear, so wait for them, too.
                 enough = true;
                 begun = System.nanoTime();
                 probeAt = PROBE_MILLIS;
             }
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-            if (millis >= millisMax(sight, !running.members.isEmpty())) {
+            if (millis >= millisMax(view, !running.members.isEmpty())) {
                 return;
             }
             if (millis >= probeAt) {
                 probeAt = millis + PROBE_MILLIS;
                 Thread.startVirtualThread(() -> {
-                    List<InetSocketAddress> found = sight.silent().stream()
+                    List<InetSocketAddress> found = view.unreachable().stream()
                             .filter(ReadinessGate::accepts)
                             .toList();
                     running.members = found;
@@ -89,22 +89,22 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
                     }
                 });
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
     /// Blocks until `obstacles` returns null, without a timeout.
     ///
     /// @param waiting receives the current obstacle once a second, starting after the first second
-    public static void awaitNone(Supplier<@Nullable String> obstacles, Consumer<String> waiting)
+    public static void awaitNoObstacle(Supplier<@Nullable String> obstacles, Consumer<String> waiting)
             throws InterruptedException {
-        long tellNanos = System.nanoTime() + TELL_NANOS;
+        long nextReportNanos = System.nanoTime() + REPORT_INTERVAL_NANOS;
         for (String obstacle = obstacles.get(); obstacle != null; obstacle = obstacles.get()) {
-            if (System.nanoTime() - tellNanos >= 0) {
-                tellNanos = System.nanoTime() + TELL_NANOS;
+            if (System.nanoTime() - nextReportNanos >= 0) {
+                nextReportNanos = System.nanoTime() + REPORT_INTERVAL_NANOS;
                 waiting.accept(obstacle);
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
@@ -116,7 +116,7 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
             // Resolve the name again, since its address may have changed.
             socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), CONNECT_MILLIS);
             return true;
-        } catch (IOException nobody) {
+        } catch (IOException notListening) {
             return false;
         }
     }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class ShardWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardWatch.class);
-    private static final long LOOK_MILLIS = 100;
+    private static final long CHECK_INTERVAL_MILLIS = 100;
 
     /// The actions that the node takes while the shard's thread is occupied. They are called on the monitoring
     /// thread.
@@ -30,12 +30,12 @@ public final class ShardWatch implements AutoCloseable {
         void announce();
     }
 
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-shard-watch").daemon(true).factory());
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private final ThreadWatch watch;
     private final Bypass bypass;
-    private final String sentence;
+    private final String stuckMessage;
     private volatile @Nullable Thread thread;
     private volatile boolean isStuck;
 
@@ -49,9 +49,9 @@ public final class ShardWatch implements AutoCloseable {
     public ShardWatch(Executor loop, BooleanSupplier isWaiting, long stuckMillis, Bypass bypass) {
         this.bypass = bypass;
         this.watch = new ThreadWatch(loop, this::cpuNanos, isWaiting, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
-        this.sentence = "the thread of raft and paxos namespaces has made no progress for " + stuckMillis + " ms";
+        this.stuckMessage = "the thread of raft and paxos namespaces has made no progress for " + stuckMillis + " ms";
         loop.execute(() -> thread = Thread.currentThread());
-        var _ = looks.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private long cpuNanos() {
@@ -59,35 +59,35 @@ public final class ShardWatch implements AutoCloseable {
         return watched == null ? 0 : threads.getThreadCpuTime(watched.threadId());
     }
 
-    private void look() {
-        nanos += TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS);
-        ThreadWatch.State state = watch.look(nanos);
+    private void check() {
+        nanos += TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MILLIS);
+        ThreadWatch.State state = watch.check(nanos);
         bypass.set(state == ThreadWatch.State.OCCUPIED);
         if (state == ThreadWatch.State.OCCUPIED) {
             bypass.announce();
         }
         if (state == ThreadWatch.State.STUCK && !isStuck) {
-            LOG.error("This node is stuck and fails /health/live: {}", sentence, whereItStands());
+            LOG.error("This node is stuck and fails /health/live: {}", stuckMessage, stackTraceOfShard());
         } else if (state != ThreadWatch.State.STUCK && isStuck) {
             LOG.info("This node is no longer stuck");
         }
         isStuck = state == ThreadWatch.State.STUCK;
     }
 
-    private Throwable whereItStands() {
-        Throwable place = new IllegalStateException("the stack trace of the stuck thread");
+    private Throwable stackTraceOfShard() {
+        Throwable trace = new IllegalStateException("the stack trace of the stuck thread");
         Thread watched = thread;
-        place.setStackTrace(watched == null ? new StackTraceElement[0] : watched.getStackTrace());
-        return place;
+        trace.setStackTrace(watched == null ? new StackTraceElement[0] : watched.getStackTrace());
+        return trace;
     }
 
     /// Returns why the node needs a restart, or null while the shard works.
     public @Nullable String stuck() {
-        return isStuck ? sentence : null;
+        return isStuck ? stuckMessage : null;
     }
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

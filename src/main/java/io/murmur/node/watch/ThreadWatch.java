@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// Monitors an event loop from another thread. It submits a small probe task to the loop and observes when the task
-/// has run. Only one thread may call [#look].
+/// has run. Only one thread may call [#check].
 public final class ThreadWatch {
 
     /// The state of the event loop.
@@ -25,9 +25,9 @@ public final class ThreadWatch {
     private final BooleanSupplier isWaiting;
     private final long stuckNanos;
 
-    private volatile boolean isAsked;
+    private volatile boolean isProbePending;
     private volatile boolean wasWaiting;
-    private boolean hasLooked;
+    private boolean hasChecked;
     private long freeNanos;
     /// The loop's processor time at the last check. Negative if the loop had run the probe task by then.
     private long usedNanos = -1;
@@ -46,28 +46,28 @@ public final class ThreadWatch {
     /// Returns the state of the loop. Should be called several times a second.
     ///
     /// @param nanos a monotonic time that does not advance while the whole process is paused
-    public State look(long nanos) {
-        boolean hasAnswered = !isAsked;
-        if (!hasLooked || (hasAnswered && !wasWaiting)) {
-            hasLooked = true;
+    public State check(long nanos) {
+        boolean hasProbeRun = !isProbePending;
+        if (!hasChecked || (hasProbeRun && !wasWaiting)) {
+            hasChecked = true;
             freeNanos = nanos;
         }
         long usedBefore = usedNanos;
-        usedNanos = hasAnswered ? -1 : cpuNanos.getAsLong();
-        if (hasAnswered) {
-            isAsked = true;
-            loop.execute(this::answer);
+        usedNanos = hasProbeRun ? -1 : cpuNanos.getAsLong();
+        if (hasProbeRun) {
+            isProbePending = true;
+            loop.execute(this::runProbe);
         }
         if (nanos - freeNanos > stuckNanos) {
             return State.STUCK;
-        } else if (hasAnswered) {
+        } else if (hasProbeRun) {
             return freeNanos == nanos ? State.FREE : State.BLOCKED;
         }
         return usedBefore >= 0 && usedNanos > usedBefore ? State.OCCUPIED : State.BLOCKED;
     }
 
-    private void answer() {
+    private void runProbe() {
         wasWaiting = isWaiting.getAsBoolean();
-        isAsked = false;
+        isProbePending = false;
     }
 }

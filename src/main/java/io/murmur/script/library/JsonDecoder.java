@@ -107,17 +107,17 @@ final class JsonDecoder {
                 + " at character " + (tokenAt + 1));
     }
 
-    private char letterAt(int index) {
+    private char charAt(int index) {
         return index < text.length() ? text.charAt(index) : '\0';
     }
 
     private void advance() {
         budget.work(2);
-        while (" \t\r\n".indexOf(letterAt(at)) >= 0) {
+        while (" \t\r\n".indexOf(charAt(at)) >= 0) {
             at++;
         }
         tokenAt = at;
-        token = switch (letterAt(at++)) {
+        token = switch (charAt(at++)) {
             case '{' -> Token.OBJ_BEGIN;
             case '}' -> Token.OBJ_END;
             case '[' -> Token.ARR_BEGIN;
@@ -150,7 +150,7 @@ final class JsonDecoder {
             return Token.NULL;
         }
         budget.work(NUMBER_STEPS);
-        char first = letterAt(tokenAt);
+        char first = charAt(tokenAt);
         boolean isStrict = settings.get(Setting.DECODE_INVALID_NUMBERS) == 0;
         Matcher number = NUMBER.matcher(text).region(tokenAt, text.length());
         if (first == '.'
@@ -166,14 +166,14 @@ final class JsonDecoder {
 
     private Token readText() {
         StringBuilder out = new StringBuilder();
-        for (char letter = letterAt(at); letter != '"'; letter = letterAt(at)) {
-            if (letter == 0) {
+        for (char character = charAt(at); character != '"'; character = charAt(at)) {
+            if (character == 0) {
                 return error("unexpected end of string", at);
-            } else if (letter != '\\') {
-                out.append(letter);
+            } else if (character != '\\') {
+                out.append(character);
                 at++;
-            } else if (letterAt(at + 1) != 'u') {
-                int escape = JsonEncoder.ESCAPES.indexOf(letterAt(at + 1));
+            } else if (charAt(at + 1) != 'u') {
+                int escape = JsonEncoder.ESCAPES.indexOf(charAt(at + 1));
                 if (escape < 0) {
                     return error("invalid escape code", at);
                 }
@@ -208,9 +208,9 @@ final class JsonDecoder {
 
     /// Decodes the Unicode escape with four hexadecimal digits at `index`. Returns -1 if there is no such escape.
     private int codeUnitAt(int index) {
-        int unit = letterAt(index) == '\\' && letterAt(index + 1) == 'u' ? 0 : -1;
+        int unit = charAt(index) == '\\' && charAt(index + 1) == 'u' ? 0 : -1;
         for (int i = 2; i < 6 && unit >= 0; i++) {
-            unit = (unit << 4) | Character.digit(letterAt(index + i), 16);
+            unit = (unit << 4) | Character.digit(charAt(index + i), 16);
         }
         return unit;
     }

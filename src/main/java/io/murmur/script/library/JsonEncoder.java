@@ -38,7 +38,7 @@ final class JsonEncoder {
             case Double number -> out.add(digits(number));
             case Boolean truth -> out.add(truth.toString());
             case Table table -> writeTable(table, depth + 1);
-            case Callable _ -> throw refusal(value, "type not supported");
+            case Callable _ -> throw cannotSerialize(value, "type not supported");
             default -> out.add("null");
         }
     }
@@ -47,7 +47,7 @@ final class JsonEncoder {
         if (!Double.isFinite(number)) {
             int invalid = settings.get(Setting.ENCODE_INVALID_NUMBERS);
             if (invalid == 0) {
-                throw refusal(number, "must not be NaN or Inf");
+                throw cannotSerialize(number, "must not be NaN or Inf");
             }
             if (invalid == JsonLibrary.AS_NULL) {
                 return "null";
@@ -61,11 +61,11 @@ final class JsonEncoder {
         out.add('"');
         int copied = 0;
         for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            if (letter < ' ' || letter == '"' || letter == '\\' || letter == '/' || letter == 0x7f) {
-                int escape = ESCAPED.indexOf(letter);
+            char character = text.charAt(i);
+            if (character < ' ' || character == '"' || character == '\\' || character == '/' || character == 0x7f) {
+                int escape = ESCAPED.indexOf(character);
                 out.add(text.substring(copied, i)).add('\\').add(escape < 0 ? 'u' : ESCAPES.charAt(escape));
-                out.add(escape < 0 ? HexFormat.of().toHexDigits(letter) : "");
+                out.add(escape < 0 ? HexFormat.of().toHexDigits(character) : "");
                 copied = i + 1;
             }
         }
@@ -98,7 +98,7 @@ final class JsonEncoder {
             switch (table.keyAt(at)) {
                 case String name -> writeText(name);
                 case Double number -> writeText(digits(number));
-                default -> throw refusal(table.keyAt(at), "table key must be a number or string");
+                default -> throw cannotSerialize(table.keyAt(at), "table key must be a number or string");
             }
             out.add(':');
             write(table.valueAt(at), depth);
@@ -123,12 +123,12 @@ final class JsonEncoder {
         int ratio = settings.get(Setting.SPARSE_RATIO);
         boolean isSparse = ratio > 0 && greatest > count * ratio && greatest > settings.get(Setting.SPARSE_SAFE_LENGTH);
         if (isSparse && settings.get(Setting.SPARSE_AS_OBJECT) == 0) {
-            throw refusal(table, "excessively sparse array");
+            throw cannotSerialize(table, "excessively sparse array");
         }
         return isSparse ? 0 : greatest;
     }
 
-    private static ScriptError refusal(Object value, String reason) {
+    private static ScriptError cannotSerialize(Object value, String reason) {
         return new ScriptError("Cannot serialise " + Values.typeOf(value) + ": " + reason);
     }
 }

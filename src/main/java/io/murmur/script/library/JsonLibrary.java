@@ -102,7 +102,7 @@ final class JsonLibrary {
         if (setting.max > 1) {
             int value = in.integer(index);
             if (value < setting.min || value > setting.max) {
-                throw in.bad(index, "expected integer between " + setting.min + " and " + setting.max);
+                throw in.badArgument(index, "expected integer between " + setting.min + " and " + setting.max);
             }
             return value;
         }
@@ -111,7 +111,7 @@ final class JsonLibrary {
         }
         int position = List.of("off", "on", "null").indexOf(in.text(index));
         if (position < 0 || (position == AS_NULL && setting != Setting.ENCODE_INVALID_NUMBERS)) {
-            throw in.bad(index, "invalid option '" + in.text(index) + "'");
+            throw in.badArgument(index, "invalid option '" + in.text(index) + "'");
         }
         return position;
     }

@@ -127,13 +127,13 @@ final class PatternMatcher {
                 at = repeatedCapture(at, escaped - '1');
                 item += 2;
             } else {
-                int behind = endOfClass(item);
-                char suffix = symbolAt(behind);
+                int classEnd = endOfClass(item);
+                char suffix = symbolAt(classEnd);
                 if (suffix == '*' || suffix == '+' || suffix == '?' || suffix == '-') {
-                    return suffix == '-' ? shortest(at, item, behind) : longest(at, item, behind);
+                    return suffix == '-' ? shortest(at, item, classEnd) : longest(at, item, classEnd);
                 }
-                at = accepts(at, item, behind) ? at + 1 : FAILED;
-                item = behind;
+                at = accepts(at, item, classEnd) ? at + 1 : FAILED;
+                item = classEnd;
             }
         }
         return at;
@@ -233,9 +233,9 @@ final class PatternMatcher {
         if (symbolAt(item) != '[') {
             throw new ScriptError("missing '[' after '%f' in pattern");
         }
-        int behind = endOfClass(item);
-        return !isInSet(at == 0 ? '\0' : text.charAt(at - 1), item, behind)
-                && isInSet(at == text.length() ? '\0' : text.charAt(at), item, behind);
+        int classEnd = endOfClass(item);
+        return !isInSet(at == 0 ? '\0' : text.charAt(at - 1), item, classEnd)
+                && isInSet(at == text.length() ? '\0' : text.charAt(at), item, classEnd);
     }
 
     private int endOfClass(int item) {
@@ -257,53 +257,53 @@ final class PatternMatcher {
         return next + 1;
     }
 
-    private boolean accepts(int at, int item, int behind) {
-        budget.work(1 + (behind - item) / 3);
+    private boolean accepts(int at, int item, int classEnd) {
+        budget.work(1 + (classEnd - item) / 3);
         if (at >= text.length()) {
             return false;
         }
-        char letter = text.charAt(at);
+        char character = text.charAt(at);
         return switch (pattern.charAt(item)) {
             case '.' -> true;
-            case '%' -> isInClass(letter, pattern.charAt(item + 1));
-            case '[' -> isInSet(letter, item, behind);
-            default -> pattern.charAt(item) == letter;
+            case '%' -> isInClass(character, pattern.charAt(item + 1));
+            case '[' -> isInSet(character, item, classEnd);
+            default -> pattern.charAt(item) == character;
         };
     }
 
-    private boolean isInSet(char letter, int item, int behind) {
+    private boolean isInSet(char character, int item, int classEnd) {
         boolean isNegated = pattern.charAt(item + 1) == '^';
         int next = item + (isNegated ? 2 : 1);
         boolean found = false;
-        while (!found && next < behind - 1) {
+        while (!found && next < classEnd - 1) {
             char symbol = pattern.charAt(next++);
             if (symbol == '%') {
-                found = isInClass(letter, pattern.charAt(next++));
-            } else if (pattern.charAt(next) == '-' && next + 2 < behind) {
-                found = letter >= symbol && letter <= pattern.charAt(next + 1);
+                found = isInClass(character, pattern.charAt(next++));
+            } else if (pattern.charAt(next) == '-' && next + 2 < classEnd) {
+                found = character >= symbol && character <= pattern.charAt(next + 1);
                 next += 2;
             } else {
-                found = letter == symbol;
+                found = character == symbol;
             }
         }
         return found != isNegated;
     }
 
-    private static boolean isInClass(char letter, char name) {
-        boolean isAscii = letter < 0x80;
+    private static boolean isInClass(char character, char name) {
+        boolean isAscii = character < 0x80;
         return switch (name) {
-            case 'a' -> isAscii && Character.isLetter(letter);
-            case 'c' -> isAscii && Character.isISOControl(letter);
-            case 'd' -> Character.isDigit(letter);
-            case 'l' -> isAscii && Character.isLowerCase(letter);
-            case 'p' -> letter > ' ' && letter <= '~' && !Character.isLetterOrDigit(letter);
-            case 's' -> Numbers.isSpace(letter);
-            case 'u' -> isAscii && Character.isUpperCase(letter);
-            case 'w' -> isAscii && Character.isLetterOrDigit(letter);
-            case 'x' -> Character.digit(letter, 16) >= 0;
-            case 'z' -> letter == 0;
-            case 'A', 'C', 'D', 'L', 'P', 'S', 'U', 'W', 'X', 'Z' -> !isInClass(letter, Character.toLowerCase(name));
-            default -> letter == name;
+            case 'a' -> isAscii && Character.isLetter(character);
+            case 'c' -> isAscii && Character.isISOControl(character);
+            case 'd' -> Character.isDigit(character);
+            case 'l' -> isAscii && Character.isLowerCase(character);
+            case 'p' -> character > ' ' && character <= '~' && !Character.isLetterOrDigit(character);
+            case 's' -> Numbers.isSpace(character);
+            case 'u' -> isAscii && Character.isUpperCase(character);
+            case 'w' -> isAscii && Character.isLetterOrDigit(character);
+            case 'x' -> Character.digit(character, 16) >= 0;
+            case 'z' -> character == 0;
+            case 'A', 'C', 'D', 'L', 'P', 'S', 'U', 'W', 'X', 'Z' -> !isInClass(character, Character.toLowerCase(name));
+            default -> character == name;
         };
     }
 }

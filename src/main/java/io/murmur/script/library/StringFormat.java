@@ -30,9 +30,9 @@ final class StringFormat {
     String format() {
         int argument = 0;
         while (at < template.length()) {
-            char letter = template.charAt(at++);
-            if (letter != '%' || skip('%')) {
-                out.add(letter);
+            char character = template.charAt(at++);
+            if (character != '%' || skip('%')) {
+                out.add(character);
                 continue;
             }
             argument++;
@@ -49,8 +49,8 @@ final class StringFormat {
         return at < template.length() ? template.charAt(at) : '\0';
     }
 
-    private boolean skip(char letter) {
-        boolean found = peek() == letter;
+    private boolean skip(char character) {
+        boolean found = peek() == character;
         at += found ? 1 : 0;
         return found;
     }
@@ -148,12 +148,12 @@ final class StringFormat {
     private void quote(String text) {
         out.add('"');
         for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            switch (letter) {
-                case '"', '\\', '\n' -> out.add('\\').add(letter);
+            char character = text.charAt(i);
+            switch (character) {
+                case '"', '\\', '\n' -> out.add('\\').add(character);
                 case '\r' -> out.add("\\r");
                 case '\0' -> out.add("\\000");
-                default -> out.add(letter);
+                default -> out.add(character);
             }
         }
         out.add('"');

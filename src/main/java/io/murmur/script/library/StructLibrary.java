@@ -74,7 +74,7 @@ final class StructLibrary {
                 }
                 yield bytes;
             }
-            default -> throw in.bad(0, "invalid format option '" + type + "'");
+            default -> throw in.badArgument(0, "invalid format option '" + type + "'");
         };
     }
 

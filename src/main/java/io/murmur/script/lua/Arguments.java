@@ -67,8 +67,8 @@ public final class Arguments {
         return (int) number(index);
     }
 
-    public int integer(int index, int otherwise) {
-        return has(index) ? integer(index) : otherwise;
+    public int integer(int index, int defaultValue) {
+        return has(index) ? integer(index) : defaultValue;
     }
 
     public Table table(int index) {
@@ -87,16 +87,16 @@ public final class Arguments {
 
     public void require(boolean condition, int index, String problem) {
         if (!condition) {
-            throw bad(index, problem);
+            throw badArgument(index, problem);
         }
     }
 
-    public ScriptError bad(int index, String problem) {
+    public ScriptError badArgument(int index, String problem) {
         return new ScriptError("bad argument #" + (index + 1) + " to '" + function + "' (" + problem + ")");
     }
 
     private ScriptError expected(int index, String type) {
-        return bad(
+        return badArgument(
                 index, type + " expected, got " + (index < values.length ? Values.typeOf(values[index]) : "no value"));
     }
 }

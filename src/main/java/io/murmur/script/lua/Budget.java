@@ -15,7 +15,7 @@ public final class Budget {
     private static final int BYTES_PER_STEP = 16;
     static final int OBJECT_BYTES = 40;
     private static final int STEPS_PER_CHECK = 1 << 18;
-    private static final int MEASURED_PART = 8;
+    private static final int MEASURE_INTERVAL_DIVISOR = 8;
 
     private final WorkLimits limits;
     private final Runnable checkTime;
@@ -77,7 +77,7 @@ public final class Budget {
         bytes = Math.min(bytes, retainedBytes + liveBytes);
         // Keep a minimum distance between measurements. Close to the limit, the script is aborted instead of being
         // measured repeatedly.
-        measureAt = bytes + Math.max((limits.scriptBytes() - bytes) / 2, limits.scriptBytes() / MEASURED_PART);
+        measureAt = bytes + Math.max((limits.scriptBytes() - bytes) / 2, limits.scriptBytes() / MEASURE_INTERVAL_DIVISOR);
         wantsMeasuring = false;
     }
 
@@ -95,12 +95,12 @@ public final class Budget {
     public void allocate(long length) {
         bytes += OBJECT_BYTES + length;
         wantsMeasuring = bytes > measureAt;
-        requireRoom(0);
+        checkFits(0);
         scan(OBJECT_BYTES + length);
     }
 
     /// Checks that a temporary allocation of `length` bytes would fit, without counting it.
-    public void requireRoom(long length) {
+    public void checkFits(long length) {
         if (bytes + length > limits.scriptBytes()) {
             throw exceeded((limits.scriptBytes() >> 20) + " MiB of memory (murmur.commands.script-bytes-max)");
         }

@@ -110,7 +110,7 @@ final class Frame {
                 case Lua.OP_TESTSET -> testAndSet(a, b, c);
                 case Lua.OP_CALL -> store(a, c, lua.call(callee(a), collect(a + 1, b)));
                 case Lua.OP_TAILCALL -> {
-                    return callLast(a, b);
+                    return callInTailPosition(a, b);
                 }
                 case Lua.OP_RETURN -> {
                     return collect(a, b);
@@ -181,7 +181,7 @@ final class Frame {
         return Arrays.copyOfRange(arguments, Math.min(code.prototype.numparams, arguments.length), arguments.length);
     }
 
-    private Object[] callLast(int a, int b) {
+    private Object[] callInTailPosition(int a, int b) {
         if (registers[a] instanceof Closure closure) {
             tailCall = closure;
             return collect(a + 1, b);

@@ -21,11 +21,11 @@ public final class Interpreter {
     /// The frames of the running functions, indexed by depth. The entry of a [Builtin] is null.
     private final @Nullable Frame[] frames = new Frame[Budget.DEPTH_MAX];
 
-    /// The function that was called at each depth. [#given] has its arguments. Both count as live, because the Java
-    /// stack keeps them even after a tail call.
+    /// The function that was called at each depth. [#callArguments] has its arguments. Both count as live, because the
+    /// Java stack keeps them even after a tail call.
     private final Object[] callees = new Object[Budget.DEPTH_MAX];
 
-    private final Object[][] given = new Object[Budget.DEPTH_MAX][];
+    private final Object[][] callArguments = new Object[Budget.DEPTH_MAX][];
 
     public Interpreter(Budget budget) {
         this.budget = budget;
@@ -60,7 +60,7 @@ public final class Interpreter {
         int depth = budget.depth();
         budget.enter();
         callees[depth] = function;
-        given[depth] = arguments;
+        callArguments[depth] = arguments;
         try {
             budget.work(CALL_STEPS + arguments.length / 2);
             if (function instanceof Builtin builtin) {
@@ -86,7 +86,7 @@ public final class Interpreter {
         } finally {
             frames[depth] = null;
             callees[depth] = NIL;
-            given[depth] = NO_ARGUMENTS;
+            callArguments[depth] = NO_ARGUMENTS;
             budget.returnTo(depth);
         }
     }
@@ -119,7 +119,7 @@ public final class Interpreter {
         live.add(globals);
         for (int depth = 0; depth < budget.depth(); depth++) {
             live.add(callees[depth]);
-            live.addAll(given[depth]);
+            live.addAll(callArguments[depth]);
             Frame frame = frames[depth];
             if (frame != null) {
                 frame.addContentTo(live);

@@ -18,7 +18,7 @@ final class LiveValues {
     private static final int CODE_BYTES = 400;
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final ArrayDeque<Object> open = new ArrayDeque<>();
+    private final ArrayDeque<Object> unvisited = new ArrayDeque<>();
     private long bytes;
     private long references;
 
@@ -33,14 +33,14 @@ final class LiveValues {
         if (value instanceof String text) {
             bytes += text.length() < SHARED_LENGTH_MIN || seen.add(text) ? Budget.OBJECT_BYTES + text.length() : 0;
         } else if ((value instanceof Table || value instanceof Callable || value instanceof Code) && seen.add(value)) {
-            open.add(value);
+            unvisited.add(value);
         }
     }
 
     /// Returns the total size of the added values and of everything that they refer to.
     long bytes() {
-        while (!open.isEmpty()) {
-            long own = contentOf(open.removeLast());
+        while (!unvisited.isEmpty()) {
+            long own = contentOf(unvisited.removeLast());
             bytes += Budget.OBJECT_BYTES + own;
         }
         return bytes;

@@ -33,8 +33,8 @@ public final class Numbers {
         return bits >= 0 ? (double) bits : 2.0 * (double) ((bits >>> 1) | (bits & 1));
     }
 
-    public static boolean isSpace(int letter) {
-        return letter == ' ' || (letter >= '\t' && letter <= '\r');
+    public static boolean isSpace(int character) {
+        return character == ' ' || (character >= '\t' && character <= '\r');
     }
 
     /// Returns the part of `text` before the first zero byte, which is the part that a C function sees.

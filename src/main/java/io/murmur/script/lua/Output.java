@@ -10,9 +10,9 @@ public final class Output {
         this.budget = budget;
     }
 
-    public Output add(char letter) {
+    public Output add(char character) {
         reserve(1);
-        text.append(letter);
+        text.append(character);
         return this;
     }
 
@@ -25,8 +25,8 @@ public final class Output {
     /// Appends an integer as `size` bytes. If `size` is above eight, the additional bytes are zero.
     public Output addInteger(long bits, int size, boolean isBigEndian) {
         for (int i = 0; i < size; i++) {
-            int place = isBigEndian ? size - 1 - i : i;
-            add((char) (place < Long.BYTES ? (bits >>> (Byte.SIZE * place)) & 0xff : 0));
+            int byteIndex = isBigEndian ? size - 1 - i : i;
+            add((char) (byteIndex < Long.BYTES ? (bits >>> (Byte.SIZE * byteIndex)) & 0xff : 0));
         }
         return this;
     }

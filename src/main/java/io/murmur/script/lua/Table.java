@@ -86,7 +86,7 @@ public final class Table {
         if (entry >= 0) {
             values[entry] = value;
         } else if (entries == keys.length) {
-            makeRoomFor(index);
+            rehash(index);
             define(key, value);
         } else {
             int bucket = bucketOf(key);
@@ -133,7 +133,7 @@ public final class Table {
         return link - 1;
     }
 
-    private void makeRoomFor(int newIndex) {
+    private void rehash(int newIndex) {
         int[] indexesByPower = new int[Integer.SIZE + 1];
         indexesByPower[powerOf(newIndex)]++;
         int fields = 1;

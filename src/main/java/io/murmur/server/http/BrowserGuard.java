@@ -28,10 +28,10 @@ record BrowserGuard(List<String> hosts) {
     ///
     /// @param isOpen whether the node serves requests without a password
     @Nullable
-    HttpResponse refusal(HttpRequest request, boolean isOpen) {
+    HttpResponse rejection(HttpRequest request, boolean isOpen) {
         Host host = request.getUri().getHost();
         if (isOpen && isFromBrowser(request) && !isTrusted(host)) {
-            return HttpRoutes.sentence(
+            return HttpRoutes.textResponse(
                     403,
                     "This node needs no password, so it refuses browsers under the unknown host name " + host.address()
                             + ". Use its IP address, add the name to murmur.http.browser-hosts, or give the user"
@@ -39,7 +39,7 @@ record BrowserGuard(List<String> hosts) {
         }
         boolean isForeign = request.method().equals(HttpMethods.GET) ? isEmbedded(request) : hasForeignOrigin(request);
         return isForeign
-                ? HttpRoutes.sentence(403, "This node refuses requests from pages of other sites. Use bin/murmur.")
+                ? HttpRoutes.textResponse(403, "This node refuses requests from pages of other sites. Use bin/murmur.")
                 : null;
     }
 

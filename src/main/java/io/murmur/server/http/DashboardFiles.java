@@ -17,10 +17,10 @@ final class DashboardFiles {
 
     /// Returns the response with the file at `path`, or null if the dashboard has no such file.
     static @Nullable HttpResponse find(String path) {
-        boolean isPart = path.startsWith("/dashboard/") && !path.endsWith(".html");
+        boolean isAsset = path.startsWith("/dashboard/") && !path.endsWith(".html");
         WebFile file = path.equals(PAGE)
                 ? WebFile.find("dashboard/index.html")
-                : isPart ? WebFile.find(path.substring(1)) : null;
+                : isAsset ? WebFile.find(path.substring(1)) : null;
         return file == null
                 ? null
                 : HttpResponse.create()

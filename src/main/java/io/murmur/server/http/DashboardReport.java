@@ -25,11 +25,11 @@ final class DashboardReport {
         return new CommandsDocument(
                 CommandsDocument.FORMAT,
                 activity.seconds(),
-                activity.hotKeys().stream().map(DashboardReport::shown).toList(),
-                activity.slowCommands().stream().map(slow -> shown(slow, names)).toList());
+                activity.hotKeys().stream().map(DashboardReport::describe).toList(),
+                activity.slowCommands().stream().map(slow -> describe(slow, names)).toList());
     }
 
-    private static CommandsDocument.HotKey shown(Activity.HotKey hot) {
+    private static CommandsDocument.HotKey describe(Activity.HotKey hot) {
         return new CommandsDocument.HotKey(
                 Preview.ofName(hot.key()),
                 hot.key().database(),
@@ -38,7 +38,7 @@ final class DashboardReport {
                 hot.writesPerSecond());
     }
 
-    private static CommandsDocument.SlowCommand shown(Activity.SlowCommand slow, Names names) {
+    private static CommandsDocument.SlowCommand describe(Activity.SlowCommand slow, Names names) {
         Span longest = slow.longest();
         return new CommandsDocument.SlowCommand(
                 Instant.ofEpochMilli(slow.wallMillis()).toString(),

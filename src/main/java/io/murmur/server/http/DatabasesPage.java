@@ -22,22 +22,22 @@ final class DatabasesPage {
     HttpResponse answer(HttpRequest request) {
         NodeView.Agreement agreement = view.agreement();
         if (agreement == null) {
-            return HttpRoutes.sentence(
+            return HttpRoutes.textResponse(
                     503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
         } else if (!request.method().equals(HttpMethods.POST)) {
-            return HttpRoutes.sentence(405, "Use POST to enable databases; /status shows whether they are enabled.");
-        } else if (!LocalRequests.isFromHere(request)) {
-            return HttpRoutes.sentence(
+            return HttpRoutes.textResponse(405, "Use POST to enable databases; /status shows whether they are enabled.");
+        } else if (!LocalRequests.isFromLocalMachine(request)) {
+            return HttpRoutes.textResponse(
                     403, "Databases can be enabled only from the machine of a node: run murmur databases there.");
         } else if (!request.getUri()
                 .query()
                 .getOrElse("cluster", "")
                 .equals(agreement.cluster().toString())) {
-            return HttpRoutes.sentence(400, "The parameter cluster must be the id of this node's cluster.");
+            return HttpRoutes.textResponse(400, "The parameter cluster must be the id of this node's cluster.");
         }
         return view.switchDatabasesOn()
                 ? HttpRoutes.json(200, "{\"on\":true}")
-                : HttpRoutes.sentence(
+                : HttpRoutes.textResponse(
                         409, "Not done: not all nodes of the cluster support databases yet; upgrade the others first.");
     }
 }

@@ -26,11 +26,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Builds the [Explanation] of a leaderless key for `/explain`. It merges the objects that the replicas returned, and
-/// describes each version and each replica. [LedExplanationReport] does the same for `raft` and `paxos` keys.
+/// describes each version and each replica. [ConsensusExplanationReport] does the same for `raft` and `paxos` keys.
 final class ExplanationReport {
 
     /// The maximum number of elements in the document. A collection may have thousands.
-    private static final int ELEMENTS_TOLD_MAX = 100;
+    private static final int LISTED_ELEMENTS_MAX = 100;
 
     private final NodeView view;
     private final NodeView.Agreement agreement;
@@ -40,9 +40,9 @@ final class ExplanationReport {
     private final StoredObject merged;
     private final Instant now;
     private final List<Sibling> visible;
-    private final ElementWords elements;
+    private final ElementDescriptions elements;
     /// All events that at least one replica holds as a current sibling.
-    private final TreeMap<Dot, Sibling> living = new TreeMap<>();
+    private final TreeMap<Dot, Sibling> liveEvents = new TreeMap<>();
 
     private ExplanationReport(NodeView view, NodeView.Agreement agreement, KeyReport report) {
         this.view = view;
@@ -57,25 +57,25 @@ final class ExplanationReport {
             StoredObject object = shown.object();
             if (object != null) {
                 all = merge.merge(all, object);
-                object.siblings().forEach(sibling -> living.put(sibling.dot(), sibling));
+                object.siblings().forEach(sibling -> liveEvents.put(sibling.dot(), sibling));
             }
         }
         this.merged = all;
         this.visible = merged.visible(namespace.conflict(), now.toEpochMilli());
-        this.elements = new ElementWords(merged, namespace, now.toEpochMilli());
+        this.elements = new ElementDescriptions(merged, namespace, now.toEpochMilli());
     }
 
     static Explanation of(NodeView view, NodeView.Agreement agreement, KeyReport report) {
-        return new ExplanationReport(view, agreement, report).make();
+        return new ExplanationReport(view, agreement, report).build();
     }
 
-    private Explanation make() {
+    private Explanation build() {
         Map<String, String> declined = new TreeMap<>();
         report.declined().forEach((node, why) -> declined.put(names.of(node), Names.words(why)));
         Value shown = visible.isEmpty() || elements.isCollection()
                 ? null
                 : visible.getFirst().value();
-        List<Sibling> told = told();
+        List<Sibling> listedEvents = listedEvents();
         return new Explanation(
                 Explanation.FORMAT,
                 view.identity().name(),
@@ -85,7 +85,7 @@ final class ExplanationReport {
                 report.key().database(),
                 report.key().slot(),
                 report.partition(),
-                new Explanation.Rules(
+                new Explanation.NamespaceSettings(
                         namespace.name(),
                         agreement.partitionMap().replicationFactor(),
                         namespace.writeQuorum(),
@@ -97,8 +97,8 @@ final class ExplanationReport {
                 elements.type(),
                 shown == null ? null : Preview.of(shown.bytes()),
                 why(),
-                told.stream().map(this::version).toList(),
-                living.size() - told.size(),
+                listedEvents.stream().map(this::version).toList(),
+                liveEvents.size() - listedEvents.size(),
                 report.shown().stream().map(this::replica).toList(),
                 report.silent().stream().map(names::of).toList(),
                 declined,
@@ -106,17 +106,17 @@ final class ExplanationReport {
     }
 
     /// Returns the events to list in the document. These are all events, except that elements are limited to
-    /// [#ELEMENTS_TOLD_MAX].
-    private List<Sibling> told() {
-        List<Sibling> told = new ArrayList<>();
+    /// [#LISTED_ELEMENTS_MAX].
+    private List<Sibling> listedEvents() {
+        List<Sibling> listedEvents = new ArrayList<>();
         int count = 0;
-        for (Sibling sibling : living.values()) {
+        for (Sibling sibling : liveEvents.values()) {
             count += sibling.element() == null ? 0 : 1;
-            if (sibling.element() == null || count <= ELEMENTS_TOLD_MAX) {
-                told.add(sibling);
+            if (sibling.element() == null || count <= LISTED_ELEMENTS_MAX) {
+                listedEvents.add(sibling);
             }
         }
-        return told;
+        return listedEvents;
     }
 
     /// Explains why clients see the value that they see, or why they see none.
@@ -141,18 +141,18 @@ final class ExplanationReport {
                     ? "the latest write deleted it, or its value has expired"
                     : "it is deleted";
         }
-        Part made = visible.getFirst().part();
-        if (made != null) {
-            return "it is " + made.words().alone(standing(made.kind()));
+        Part firstPart = visible.getFirst().part();
+        if (firstPart != null) {
+            return "it is " + firstPart.words().alone(countParts(firstPart.kind()));
         }
         long versions = merged.siblings().stream()
                 .filter(sibling -> !sibling.isExpiry() && sibling.part() == null)
                 .count();
-        return (versions == 1 ? "it is the only version" : whyOf(versions)) + added();
+        return (versions == 1 ? "it is the only version" : whyOf(versions)) + addedParts();
     }
 
     /// Describes the parts that data types add to the visible value, such as the increments of a counter.
-    private String added() {
+    private String addedParts() {
         TreeMap<Integer, Part> parts = new TreeMap<>();
         for (Sibling sibling : merged.siblings()) {
             Part part = sibling.part();
@@ -160,14 +160,14 @@ final class ExplanationReport {
                 parts.put(part.kind(), part);
             }
         }
-        StringBuilder added = new StringBuilder();
+        StringBuilder addedParts = new StringBuilder();
         parts.forEach(
-                (kind, part) -> added.append(", with ").append(part.words().beside(standing(kind))));
-        return added.toString();
+                (kind, part) -> addedParts.append(", with ").append(part.words().beside(countParts(kind))));
+        return addedParts.toString();
     }
 
     /// Returns the number of siblings that are parts of this kind.
-    private long standing(int kind) {
+    private long countParts(int kind) {
         return merged.siblings().stream()
                 .map(Sibling::part)
                 .filter(part -> part != null && part.kind() == kind)
@@ -216,11 +216,11 @@ final class ExplanationReport {
                         ? ""
                         : element == null || amount != null
                                 ? Preview.of(value.bytes())
-                                : ElementWords.held(element, value),
+                                : ElementDescriptions.valueText(element, value),
                 held,
                 superseded,
                 missing,
-                fate(sibling));
+                effectOf(sibling));
     }
 
     private String kind(Sibling sibling) {
@@ -230,33 +230,33 @@ final class ExplanationReport {
                     ? "no expiry any more"
                     : "expiry at " + Instant.ofEpochMilli(expiry.atMillis());
         }
-        long end = sibling.isValue() && merged.holds(sibling.dot()) ? merged.endOf(sibling) : Expiry.NEVER;
-        String until = end == Expiry.NEVER ? "" : " until " + Instant.ofEpochMilli(end);
+        long expiresAt = sibling.isValue() && merged.holds(sibling.dot()) ? merged.expiryTimeOf(sibling) : Expiry.NEVER;
+        String until = expiresAt == Expiry.NEVER ? "" : " until " + Instant.ofEpochMilli(expiresAt);
         return whatIsWritten(sibling) + until;
     }
 
     private static String whatIsWritten(Sibling sibling) {
         Element element = sibling.element();
         if (element != null) {
-            return ElementWords.kind(element) + (sibling.amountInElement() == null ? "" : ", added in all");
+            return ElementDescriptions.kind(element) + (sibling.amountInElement() == null ? "" : ", added in all");
         }
         Part part = sibling.part();
         return part != null ? part.words().written() : sibling.isDelete() ? "delete" : "value";
     }
 
     /// Describes the effect that an event has on what clients see.
-    private String fate(Sibling sibling) {
+    private String effectOf(Sibling sibling) {
         Element element = sibling.element();
         if (!merged.holds(sibling.dot())) {
             return "superseded";
         }
         if (element != null) {
-            return elements.fate(sibling, element);
+            return elements.effectOf(sibling, element);
         }
         if (sibling.isExpiry()) {
             return "says when a value ends";
         }
-        if (sibling.isValue() && merged.endOf(sibling) <= now.toEpochMilli()) {
+        if (sibling.isValue() && merged.expiryTimeOf(sibling) <= now.toEpochMilli()) {
             return "expired";
         }
         if (sibling.isValue() && elements.isCollection()) {
@@ -264,7 +264,7 @@ final class ExplanationReport {
         }
         Part part = sibling.part();
         if (part != null) {
-            return isAdded(part) ? part.words().fate() : part.words().hidden();
+            return isAdded(part) ? part.words().shown() : part.words().hidden();
         }
         if (!visible.isEmpty() && visible.getFirst().dot().equals(sibling.dot())) {
             return "shown";
@@ -283,19 +283,19 @@ final class ExplanationReport {
 
     private Explanation.Replica replica(KeyReport.Shown shown) {
         StoredObject object = shown.object();
-        Map<String, Long> knows = new TreeMap<>();
+        Map<String, Long> context = new TreeMap<>();
         List<String> lost = new ArrayList<>();
         int lostMore = 0;
         boolean behind = false;
         if (object != null) {
             for (int i = 0; i < object.context().size(); i++) {
-                knows.put(writer(object.context().actorAt(i)), object.context().counterAt(i));
+                context.put(writer(object.context().actorAt(i)), object.context().counterAt(i));
             }
-            for (Dot dot : living.keySet()) {
+            for (Dot dot : liveEvents.keySet()) {
                 boolean lacks = !object.context().covers(dot);
                 behind |= lacks;
                 boolean isLost = lacks && shown.clock().clock().covers(dot);
-                if (isLost && lost.size() < ELEMENTS_TOLD_MAX) {
+                if (isLost && lost.size() < LISTED_ELEMENTS_MAX) {
                     lost.add(event(dot));
                 } else {
                     lostMore += isLost ? 1 : 0;
@@ -315,10 +315,10 @@ final class ExplanationReport {
                 state,
                 held.isKnown() ? HexFormat.of().toHexDigits(ObjectDigest.contentOf(held)) : "",
                 held.isKnown() ? held.encoded().length : 0,
-                knows,
+                context,
                 lost,
                 shown.clock().clock().size(),
-                arrival == null ? null : Names.words(arrival.way()),
+                arrival == null ? null : Names.words(arrival.source()),
                 arrival == null
                         ? null
                         : Instant.ofEpochMilli(arrival.wallMillis()).toString());

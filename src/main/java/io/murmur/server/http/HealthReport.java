@@ -51,24 +51,24 @@ final class HealthReport {
         NodeStatus.Self node = status.node();
         NodeStatus.Cluster cluster = status.cluster();
         NodeView.Agreement agreement = view.agreement();
-        String stuck = view.stuck();
+        String stuck = view.stuckReason();
         if (stuck != null) {
             return new ClusterHealth(FAILING, "Stuck: restart " + node.name() + ".", stuck, warningsOf(status));
         }
         if (!node.isReady() || cluster == null || agreement == null) {
-            String sentence = "Not ready: " + node.name() + " is " + node.state() + ".";
-            return new ClusterHealth(FAILING, sentence, node.detail(), warningsOf(status));
+            String summary = "Not ready: " + node.name() + " is " + node.state() + ".";
+            return new ClusterHealth(FAILING, summary, node.detail(), warningsOf(status));
         }
-        return new HealthReport(status, cluster, agreement.partitionMap(), StatusReport.availableNodes(view)).judge();
+        return new HealthReport(status, cluster, agreement.partitionMap(), StatusReport.availableNodes(view)).assess();
     }
 
-    private ClusterHealth judge() {
+    private ClusterHealth assess() {
         List<String> warnings = warningsOf(status);
         if (!failingAfter(0).isEmpty()) {
             return new ClusterHealth(
                     FAILING,
                     "Unavailable: " + self() + " has too few replicas, so its requests can fail in "
-                            + listed(failingAfter(0)) + ".",
+                            + namespaceList(failingAfter(0)) + ".",
                     advice() + " The other nodes may still serve clients.",
                     warnings);
         }
@@ -85,8 +85,8 @@ final class HealthReport {
     }
 
     private boolean isFetching() {
-        NodeStatus.Led led = status.led();
-        return led != null && led.fetching() > 0;
+        NodeStatus.ConsensusPartitions consensus = status.led();
+        return consensus != null && consensus.fetching() > 0;
     }
 
     private List<String> members(Predicate<NodeStatus.Member> which) {
@@ -133,7 +133,7 @@ final class HealthReport {
         return switch (spare) {
             case 0 ->
                 "if one " + (availableNodes < status.members().size() ? "more " : "") + "node fails, requests fail in "
-                        + listed(failingAfter(1));
+                        + namespaceList(failingAfter(1));
             case 1 -> "the cluster can lose one node";
             default -> "the cluster can lose " + spare + " nodes";
         };
@@ -142,7 +142,7 @@ final class HealthReport {
     /// Returns the namespaces in which reads or writes can fail if `failures` more nodes fail.
     private List<String> failingAfter(int failures) {
         return cluster.namespaces().stream()
-                .filter(one -> availableTo(one) - failures < Math.max(one.writeOwners(), one.readOwners()))
+                .filter(namespace -> availableTo(namespace) - failures < Math.max(namespace.writeOwners(), namespace.readOwners()))
                 .map(NodeStatus.Namespace::name)
                 .toList();
     }
@@ -157,7 +157,7 @@ final class HealthReport {
         };
     }
 
-    private static String listed(List<String> namespaces) {
+    private static String namespaceList(List<String> namespaces) {
         return (namespaces.size() == 1 ? "namespace " : "namespaces ") + Texts.and(namespaces);
     }
 

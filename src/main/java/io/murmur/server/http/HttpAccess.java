@@ -50,12 +50,12 @@ final class HttpAccess {
     /// Passes the request to `page` if its user has permission. Otherwise returns an error response.
     CompletionStage<HttpResponse> answer(
             HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> page) {
-        User open = users.find(User.DEFAULT);
-        User anonymous = open != null && open.isOn() && open.needsNoPassword() ? open : null;
+        User defaultUser = users.find(User.DEFAULT);
+        User anonymous = defaultUser != null && defaultUser.isOn() && defaultUser.needsNoPassword() ? defaultUser : null;
         if (request.getUri().path().startsWith(HEALTH)) {
-            return page.apply(request).thenApply(this::signed);
+            return page.apply(request).thenApply(this::withProcessHeader);
         }
-        HttpResponse foreign = browsers.refusal(request, anonymous != null);
+        HttpResponse foreign = browsers.rejection(request, anonymous != null);
         if (foreign != null) {
             return CompletableFuture.completedFuture(foreign);
         }
@@ -63,27 +63,27 @@ final class HttpAccess {
             return page.apply(request);
         }
         String header = request.getHeader(AUTHORIZATION).map(HttpHeader::value).orElse(null);
-        Login login = header == null ? null : read(header);
+        Login login = header == null ? null : parseLogin(header);
         CompletionStage<@Nullable User> found = login == null
                 ? CompletableFuture.completedFuture(header == null ? anonymous : null)
                 : users.login(login.name(), login.password().getBytes(StandardCharsets.UTF_8));
         return found.thenCompose(user -> {
                     HttpResponse refusal = user == null
-                            ? unknown(request, header != null, login == null ? "" : login.name())
+                            ? unauthorized(request, header != null, login == null ? "" : login.name())
                             : refusal(request, user);
                     return refusal == null ? page.apply(request) : CompletableFuture.completedFuture(refusal);
                 })
-                .exceptionally(HttpAccess::failed);
+                .exceptionally(HttpAccess::errorResponse);
     }
 
     /// Adds the header [HttpServer#PROCESS] to a health response.
-    private HttpResponse signed(HttpResponse health) {
+    private HttpResponse withProcessHeader(HttpResponse health) {
         NodeView.Identity self = view.identity();
         return health.addHeader(RawHeader.create(HttpServer.PROCESS, HttpServer.processOf(self.id(), self.boot())));
     }
 
     /// Parses an `Authorization` header. Returns null if it does not contain a user name and a password.
-    private static @Nullable Login read(String header) {
+    private static @Nullable Login parseLogin(String header) {
         if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return null;
         }
@@ -93,16 +93,16 @@ final class HttpAccess {
             String login = new String(decoded, StandardCharsets.UTF_8);
             int colon = login.indexOf(':');
             return colon < 0 ? null : new Login(login.substring(0, colon), login.substring(colon + 1));
-        } catch (IllegalArgumentException garbled) {
+        } catch (IllegalArgumentException malformed) {
             return null;
         }
     }
 
-    private HttpResponse unknown(HttpRequest request, boolean hasTried, String name) {
-        note(hasTried ? Audit.Reason.PASSWORD : Audit.Reason.LOGIN, name, request);
-        return HttpRoutes.sentence(
+    private HttpResponse unauthorized(HttpRequest request, boolean hasCredentials, String name) {
+        auditRefusal(hasCredentials ? Audit.Reason.PASSWORD : Audit.Reason.LOGIN, name, request);
+        return HttpRoutes.textResponse(
                         401,
-                        hasTried
+                        hasCredentials
                                 ? "The user name or password is wrong, or the user is disabled."
                                 : "This page needs a user and a password. With bin/murmur, pass --user and"
                                 + " either MURMUR_PASSWORD or --password-file.")
@@ -128,13 +128,13 @@ final class HttpAccess {
         if (refusal == null) {
             return null;
         } else if (request.getHeader(AUTHORIZATION).isEmpty()) {
-            return unknown(request, false, user.name());
+            return unauthorized(request, false, user.name());
         }
-        note(refusal.reason() == Refusal.Reason.KEY ? Audit.Reason.KEY : Audit.Reason.COMMAND, user.name(), request);
-        return HttpRoutes.sentence(403, refusal.sentence() + "; this page needs that permission.");
+        auditRefusal(refusal.reason() == Refusal.Reason.KEY ? Audit.Reason.KEY : Audit.Reason.COMMAND, user.name(), request);
+        return HttpRoutes.textResponse(403, refusal.message() + "; this page needs that permission.");
     }
 
-    private void note(Audit.Reason reason, String name, HttpRequest request) {
+    private void auditRefusal(Audit.Reason reason, String name, HttpRequest request) {
         RemoteAddress from = request.getAttribute(AttributeKeys.remoteAddress).orElse(null);
         String address = from == null
                 ? ""
@@ -142,14 +142,14 @@ final class HttpAccess {
         users.audit().refused(reason, name, address, request.getUri().path());
     }
 
-    private static HttpResponse failed(Throwable failure) {
+    private static HttpResponse errorResponse(Throwable failure) {
         Throwable cause = failure instanceof CompletionException
                 ? Objects.requireNonNullElse(failure.getCause(), failure)
                 : failure;
         return switch (cause) {
-            case RejectedExecutionException full -> HttpRoutes.sentence(503, "Not done: " + full.getMessage() + ".");
-            case IllegalArgumentException wrong -> HttpRoutes.sentence(400, String.valueOf(wrong.getMessage()));
-            case Throwable broken -> throw new CompletionException(broken);
+            case RejectedExecutionException full -> HttpRoutes.textResponse(503, "Not done: " + full.getMessage() + ".");
+            case IllegalArgumentException invalid -> HttpRoutes.textResponse(400, String.valueOf(invalid.getMessage()));
+            case Throwable unexpected -> throw new CompletionException(unexpected);
         };
     }
 }

@@ -42,7 +42,7 @@ final class HttpRoutes {
     static final String CUTS = "/cuts";
     static final String OVERVIEW = "/overview";
     static final String COMMANDS = "/commands";
-    private static final String ALL = String.join(
+    private static final String ALL_PATHS = String.join(
             ", ",
             List.of(
                     LIVE,
@@ -77,15 +77,15 @@ final class HttpRoutes {
     }
 
     CompletionStage<HttpResponse> answer(HttpRequest request) {
-        return answered(request)
-                .exceptionally(broken -> {
-                    LOG.error("GET {} failed", request.getUri().path(), broken);
-                    return sentence(500, "The request failed. See the log of the node for the cause.");
+        return route(request)
+                .exceptionally(failure -> {
+                    LOG.error("GET {} failed", request.getUri().path(), failure);
+                    return textResponse(500, "The request failed. See the log of the node for the cause.");
                 })
                 .thenApply(response -> response.addHeader(NO_STORE).addHeader(NO_SNIFF));
     }
 
-    private CompletionStage<HttpResponse> answered(HttpRequest request) {
+    private CompletionStage<HttpResponse> route(HttpRequest request) {
         try {
             if (request.getUri().path().equals(RecoverPage.PATH)) {
                 return recover.answer(request);
@@ -101,15 +101,15 @@ final class HttpRoutes {
                 return CompletableFuture.completedFuture(refusal);
             }
             return switch (request.getUri().path()) {
-                case VERIFY -> ofCluster(agreement -> verification(request, agreement));
-                case EXPLAIN -> ofCluster(agreement -> explanation(request, agreement));
+                case VERIFY -> inCluster(agreement -> verification(request, agreement));
+                case EXPLAIN -> inCluster(agreement -> explanation(request, agreement));
                 case CUTS ->
-                    ofCluster(agreement -> view.cutsWithFates()
+                    inCluster(agreement -> view.outagesWithConflicts()
                             .thenApply(cuts -> json(200, StatusJson.write(OutageReport.of(view, agreement, cuts)))));
                 default -> CompletableFuture.completedFuture(page(request));
             };
-        } catch (RuntimeException broken) {
-            return CompletableFuture.failedFuture(broken);
+        } catch (RuntimeException failure) {
+            return CompletableFuture.failedFuture(failure);
         }
     }
 
@@ -117,12 +117,12 @@ final class HttpRoutes {
     private static Optional<HttpResponse> refusalOf(HttpRequest request) {
         if (!request.method().equals(HttpMethods.GET)) {
             String method = request.method().value();
-            HttpResponse refusal = sentence(405, method + " is not allowed: this path is read-only; use GET or HEAD.");
+            HttpResponse refusal = textResponse(405, method + " is not allowed: this path is read-only; use GET or HEAD.");
             return Optional.of(refusal.addHeader(Allow.create(HttpMethods.GET, HttpMethods.HEAD)));
         }
         return request.entity().isKnownEmpty()
                 ? Optional.empty()
-                : Optional.of(sentence(400, "GET takes no body here; send the request without one."));
+                : Optional.of(textResponse(400, "GET takes no body here; send the request without one."));
     }
 
     private HttpResponse page(HttpRequest request) {
@@ -136,13 +136,13 @@ final class HttpRoutes {
             default ->
                 Objects.requireNonNullElseGet(
                         DashboardFiles.find(request.getUri().path()),
-                        () -> sentence(
-                                404, "There is no page at this path. The pages are " + ALL + ", and the dashboard at /."));
+                        () -> textResponse(
+                                404, "There is no page at this path. The pages are " + ALL_PATHS + ", and the dashboard at /."));
         };
     }
 
     private HttpResponse liveness() {
-        String stuck = view.stuck();
+        String stuck = view.stuckReason();
         return json(stuck == null ? 200 : 503, StatusJson.write(new Liveness(stuck == null, stuck)));
     }
 
@@ -156,30 +156,30 @@ final class HttpRoutes {
         return switch (wanted) {
             case "true" -> json(200, StatusJson.write(StatusReport.of(view, true)));
             case "false" -> json(200, StatusJson.write(StatusReport.of(view, false)));
-            default -> sentence(400, "The parameter partitions must be true or false.");
+            default -> textResponse(400, "The parameter partitions must be true or false.");
         };
     }
 
     /// Runs a handler that needs the cluster's settings. Responds with 503 if this node is not in a cluster yet, and
     /// with 400 if the handler rejects a parameter.
-    private CompletionStage<HttpResponse> ofCluster(
-            Function<NodeView.Agreement, CompletionStage<HttpResponse>> answers) {
+    private CompletionStage<HttpResponse> inCluster(
+            Function<NodeView.Agreement, CompletionStage<HttpResponse>> handler) {
         NodeView.Agreement agreement = view.agreement();
         if (agreement == null) {
             return CompletableFuture.completedFuture(
-                    sentence(503, "This node belongs to no cluster yet; /health/ready says what it waits for."));
+                    textResponse(503, "This node belongs to no cluster yet; /health/ready says what it waits for."));
         }
         try {
-            return answers.apply(agreement).exceptionally(HttpRoutes::refused);
-        } catch (IllegalArgumentException wrong) {
-            return CompletableFuture.completedFuture(sentence(400, String.valueOf(wrong.getMessage())));
+            return handler.apply(agreement).exceptionally(HttpRoutes::refused);
+        } catch (IllegalArgumentException invalid) {
+            return CompletableFuture.completedFuture(textResponse(400, String.valueOf(invalid.getMessage())));
         }
     }
 
     private static HttpResponse refused(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof AuditRefused refused) {
-            return sentence(503, "Not done: " + refused.getMessage() + ".");
+            return textResponse(503, "Not done: " + refused.getMessage() + ".");
         }
         throw new CompletionException(cause);
     }
@@ -198,14 +198,14 @@ final class HttpRoutes {
         if (view.readiness().state() == NodeView.State.RECOVERING) {
             // This page shows values, and a recovering node may not know yet which users were disabled on other
             // nodes.
-            return CompletableFuture.completedFuture(sentence(503, "This node is not ready yet; ask another one."));
+            return CompletableFuture.completedFuture(textResponse(503, "This node is not ready yet; ask another one."));
         }
         Key key = KeyQuery.of(request.getUri().query());
         boolean isLocal = VerifyQuery.flag("local", request.getUri().query().getOrElse("local", "false"));
         return view.explain(key, isLocal).thenApply(found -> switch (found) {
-            case NodeView.MergedKey(var report) ->
+            case NodeView.LeaderlessKey(var report) ->
                 json(200, StatusJson.write(ExplanationReport.of(view, agreement, report)));
-            case NodeView.LedKey led -> json(200, StatusJson.write(LedExplanationReport.of(view, agreement, led)));
+            case NodeView.ConsensusKey consensusKey -> json(200, StatusJson.write(ConsensusExplanationReport.of(view, agreement, consensusKey)));
         });
     }
 
@@ -220,7 +220,7 @@ final class HttpRoutes {
     }
 
     /// Creates a plain-text response with this status code.
-    static HttpResponse sentence(int code, String text) {
+    static HttpResponse textResponse(int code, String text) {
         return HttpResponse.create()
                 .withStatus(StatusCodes.get(code))
                 .withEntity(HttpEntities.create(ContentTypes.TEXT_PLAIN_UTF8, bytes(text + "\n")));

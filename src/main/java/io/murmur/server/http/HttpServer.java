@@ -98,7 +98,7 @@ public final class HttpServer {
         HttpRoutes pages = new HttpRoutes(
                 sources.view(), sources.metrics(), new RecoverPage(sources.recovery()), new PlanPage(sources.plans()));
         HttpAccess access = new HttpAccess(sources.users(), sources.view(), new BrowserGuard(settings.browserHosts()));
-        Flow<HttpRequest, HttpResponse, NotUsed> answers = Flow.<HttpRequest>create()
+        Flow<HttpRequest, HttpResponse, NotUsed> handler = Flow.<HttpRequest>create()
                 .mapAsync(1, request -> {
                     request.discardEntityBytes(system);
                     return access.answer(request, pages::answer);
@@ -110,9 +110,9 @@ public final class HttpServer {
             server = server.enableHttps(ConnectionContext.httpsServer(tls::engine));
         }
         CompletionStage<ServerBinding> bound = server.bindFlow(
-                tls == null ? answers : noteFailures(sources.users().audit(), answers));
+                tls == null ? handler : auditHandshakeFailures(sources.users().audit(), handler));
         try {
-            return new HttpServer(within(bound, BIND_MILLIS_MAX));
+            return new HttpServer(await(bound, BIND_MILLIS_MAX));
         } catch (ExecutionException | TimeoutException failed) {
             throw new IOException(
                     "the HTTP server cannot listen on " + settings.bindHost() + ":" + settings.port()
@@ -125,26 +125,26 @@ public final class HttpServer {
     ///
     /// A failed handshake produces no request, and Pekko HTTP reports it only as a failure of the connection's
     /// stream. The client's address therefore has to come from an attribute of that stream.
-    private static Flow<HttpRequest, HttpResponse, ?> noteFailures(
-            Audit audit, Flow<HttpRequest, HttpResponse, NotUsed> answers) {
+    private static Flow<HttpRequest, HttpResponse, ?> auditHandshakeFailures(
+            Audit audit, Flow<HttpRequest, HttpResponse, NotUsed> handler) {
         return Flow.fromMaterializer((_, connection) -> {
             Optional<HttpAttributes.RemoteAddress> client = connection.getAttribute(HttpAttributes.RemoteAddress.class);
             return Flow.<HttpRequest>create()
                     .watchTermination((_, end) -> end.whenComplete((_, failure) -> {
-                        String sentence = failure == null ? null : HandshakeFailure.sentence(failure);
-                        if (sentence != null && client.isPresent()) {
-                            audit.refusedHandshake(client.get().address(), sentence);
+                        String message = failure == null ? null : HandshakeFailure.describe(failure);
+                        if (message != null && client.isPresent()) {
+                            audit.refusedHandshake(client.get().address(), message);
                         }
                     }))
-                    .via(answers);
+                    .via(handler);
         });
     }
 
     private static ServerSettings serverSettings(ClassicActorSystemProvider system, HttpServerSettings settings) {
-        Config ours = ConfigFactory.parseString(LIMITS + "pekko.http.server.idle-timeout = " + settings.idleMillis()
+        Config overrides = ConfigFactory.parseString(LIMITS + "pekko.http.server.idle-timeout = " + settings.idleMillis()
                 + "ms\npekko.http.server.max-connections = " + settings.connectionsMax());
         return ServerSettings.create(
-                ours.withFallback(system.classicSystem().settings().config()));
+                overrides.withFallback(system.classicSystem().settings().config()));
     }
 
     /// Returns the port on which the server listens.
@@ -156,13 +156,13 @@ public final class HttpServer {
     /// connections.
     public void stop(long drainMillis) {
         try {
-            within(binding.terminate(Duration.ofMillis(Math.max(1, drainMillis))), drainMillis + CLOSE_MILLIS);
+            await(binding.terminate(Duration.ofMillis(Math.max(1, drainMillis))), drainMillis + CLOSE_MILLIS);
         } catch (ExecutionException | TimeoutException _) {
             // The actor system terminates next, and that closes any remaining connections.
         }
     }
 
-    private static <T> T within(CompletionStage<T> stage, long millis) throws ExecutionException, TimeoutException {
+    private static <T> T await(CompletionStage<T> stage, long millis) throws ExecutionException, TimeoutException {
         try {
             return stage.toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {

@@ -26,9 +26,9 @@ final class KeyQuery {
         int database = databaseOf(query);
         try {
             return Key.in(database, HexFormat.of().parseHex(hex));
-        } catch (IllegalArgumentException wrong) {
+        } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
-                    "The parameter keyhex must be an even number of hexadecimal digits.", wrong);
+                    "The parameter keyhex must be an even number of hexadecimal digits.", invalid);
         }
     }
 

@@ -12,7 +12,7 @@ final class LocalRequests {
 
     private LocalRequests() {}
 
-    static boolean isFromHere(HttpRequest request) {
+    static boolean isFromLocalMachine(HttpRequest request) {
         InetAddress from = request.getAttribute(AttributeKeys.remoteAddress)
                 .flatMap(address -> address.getAddress())
                 .orElse(null);

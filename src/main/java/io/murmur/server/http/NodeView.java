@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// The HTTP server's view of the node: what the node knows about itself and about the other nodes. The `node` package
 /// implements this interface.
 ///
-/// All methods are thread-safe. Most are cheap: only [#verify], [#explain] and [#cutsWithFates] contact other nodes
-/// or read from the disk.
+/// All methods are thread-safe. Most are cheap: only [#verify], [#explain] and [#outagesWithConflicts] contact other
+/// nodes or read from the disk.
 public interface NodeView {
 
     /// The states of a node, in the order in which it passes through them.
@@ -90,7 +90,7 @@ public interface NodeView {
     /// @param forMillis how long the node has been reachable or unreachable
     /// @param pekko the node's state in the Pekko cluster, in lower case; "none" if it is not a member of the Pekko
     ///     cluster
-    /// @param heard the last report that arrived from the node by gossip; null if none has arrived
+    /// @param lastReport the last report that arrived from the node by gossip; null if none has arrived
     record Member(
             @Nullable NodeId id,
             String name,
@@ -101,24 +101,24 @@ public interface NodeView {
             boolean answers,
             long forMillis,
             String pekko,
-            NodeStatus.@Nullable Heard heard) {}
+            NodeStatus.@Nullable GossipReport lastReport) {}
 
     /// The result of an audit, which compares the replicas of some partitions.
     ///
     /// @param report the result for the leaderless partitions
-    /// @param led the results for the partitions of `raft` and `paxos` namespaces
+    /// @param consensusPartitions the results for the partitions of `raft` and `paxos` namespaces
     /// @param seconds the duration of the audit
     /// @param agreementAgeSeconds the time since this node last held the same data as all its peers
-    record Audited(AuditReport report, List<LedPartition> led, double seconds, double agreementAgeSeconds) {
-        public Audited {
-            led = List.copyOf(led);
+    record AuditResult(AuditReport report, List<ConsensusPartition> consensusPartitions, double seconds, double agreementAgeSeconds) {
+        public AuditResult {
+            consensusPartitions = List.copyOf(consensusPartitions);
         }
 
         /// Combines the results of two replication models. Only one of the models compares leaderless partitions.
-        public Audited plus(Audited other) {
-            return new Audited(
+        public AuditResult plus(AuditResult other) {
+            return new AuditResult(
                     other.report.equals(AuditReport.EMPTY) ? report : other.report,
-                    Stream.concat(led.stream(), other.led.stream()).toList(),
+                    Stream.concat(consensusPartitions.stream(), other.consensusPartitions.stream()).toList(),
                     Math.max(seconds, other.seconds),
                     Math.max(agreementAgeSeconds, other.agreementAgeSeconds));
         }
@@ -126,8 +126,8 @@ public interface NodeView {
 
     /// The result of comparing the replicas of one partition of a `raft` or `paxos` namespace.
     ///
-    /// @param home the partition in the partition map whose nodes hold the replicas
-    record LedPartition(Namespace namespace, int home, ComparedReplicas found) {}
+    /// @param partition the partition in the partition map whose nodes hold the replicas
+    record ConsensusPartition(Namespace namespace, int partition, ComparedReplicas found) {}
 
     /// Checks whether all replicas of some partitions hold the same data. This takes seconds, but the method does not
     /// block.
@@ -138,47 +138,47 @@ public interface NodeView {
     ///     comparison
     /// @return the result, or a failure with [io.murmur.leaderless.audit.AuditRefused], whose message is meant for
     ///     users
-    CompletionStage<Audited> verify(List<Integer> partitions, boolean reads, long ticket);
+    CompletionStage<AuditResult> verify(List<Integer> partitions, boolean reads, long ticket);
 
     /// Fetches the state of a key from all its replicas. This takes one round trip, but the method does not block.
     ///
     /// @param isLocal whether to query only this node's replica, without waiting for a leader
     /// @return the result, or a failure with [io.murmur.leaderless.audit.AuditRefused], whose message is meant for
     ///     users
-    CompletionStage<Explained> explain(Key key, boolean isLocal);
+    CompletionStage<KeyState> explain(Key key, boolean isLocal);
 
     /// The state of a key on its replicas.
-    sealed interface Explained {}
+    sealed interface KeyState {}
 
     /// The state of a leaderless key.
-    record MergedKey(KeyReport report) implements Explained {}
+    record LeaderlessKey(KeyReport report) implements KeyState {}
 
     /// The state of a `raft` or `paxos` key.
     ///
-    /// @param home the partition in the partition map whose nodes hold the replicas
-    record LedKey(int home, ShownKey shown) implements Explained {}
+    /// @param partition the partition in the partition map whose nodes hold the replicas
+    record ConsensusKey(int partition, ShownKey shown) implements KeyState {}
 
     /// An outage, with the current state of the keys that were written on both sides of it.
     ///
-    /// @param fates the current state of each conflicting key, in the order of the outage's keys
-    record SeenCut(Outage outage, List<ConflictOutcome> fates) {
-        public SeenCut {
-            fates = List.copyOf(fates);
+    /// @param conflictOutcomes the current state of each conflicting key, in the order of the outage's keys
+    record OutageWithConflicts(Outage outage, List<ConflictOutcome> conflictOutcomes) {
+        public OutageWithConflicts {
+            conflictOutcomes = List.copyOf(conflictOutcomes);
         }
     }
 
     /// Returns the outages that this node has recorded, newest first. Reads the rows of their conflicting keys, but
     /// does not block.
-    CompletionStage<List<SeenCut>> cutsWithFates();
+    CompletionStage<List<OutageWithConflicts>> outagesWithConflicts();
 
     /// Returns the outages that this node has recorded.
-    OutageHistory cuts();
+    OutageHistory outages();
 
     Readiness readiness();
 
     /// Returns the reason why this node makes no progress and must be restarted, or null while it works.
     @Nullable
-    String stuck();
+    String stuckReason();
 
     Identity identity();
 
@@ -215,7 +215,7 @@ public interface NodeView {
 
     /// Returns the state of the `raft` and `paxos` partitions. Returns null while this node is not in a cluster, or
     /// if there are no such namespaces.
-    NodeStatus.@Nullable Led led();
+    NodeStatus.@Nullable ConsensusPartitions consensusPartitions();
 
     /// Returns the state of the numbered databases, or null while this node is not in a cluster.
     NodeStatus.@Nullable Databases databases();

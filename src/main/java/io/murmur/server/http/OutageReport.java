@@ -15,43 +15,43 @@ final class OutageReport {
 
     private OutageReport() {}
 
-    static OutageDocument of(NodeView view, NodeView.Agreement agreement, List<NodeView.SeenCut> cuts) {
+    static OutageDocument of(NodeView view, NodeView.Agreement agreement, List<NodeView.OutageWithConflicts> outages) {
         Names names = new Names(view.members());
         return new OutageDocument(
                 OutageDocument.FORMAT,
                 view.identity().name(),
                 agreement.cluster().toString(),
                 Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
-                cuts.stream()
+                outages.stream()
                         .map(seen -> seen(seen.outage(), names, keys(seen)))
                         .toList());
     }
 
     /// Describes the outages with their counters, but without listing the conflicting keys.
-    static List<OutageDocument.Seen> counts(OutageHistory cuts, Names names) {
-        return cuts.newestFirst().stream()
+    static List<OutageDocument.PeerOutage> counts(OutageHistory outages, Names names) {
+        return outages.newestFirst().stream()
                 .map(outage -> seen(outage, names, List.of()))
                 .toList();
     }
 
-    private static List<OutageDocument.Conflict> keys(NodeView.SeenCut seen) {
+    private static List<OutageDocument.Conflict> keys(NodeView.OutageWithConflicts seen) {
         List<OutageDocument.Conflict> keys = new ArrayList<>();
-        for (int i = 0; i < seen.fates().size(); i++) {
+        for (int i = 0; i < seen.conflictOutcomes().size(); i++) {
             keys.add(new OutageDocument.Conflict(
                     Preview.of(seen.outage().conflicts().get(i).key()),
-                    Names.words(seen.fates().get(i))));
+                    Names.words(seen.conflictOutcomes().get(i))));
         }
         return keys;
     }
 
-    private static OutageDocument.Seen seen(Outage outage, Names names, List<OutageDocument.Conflict> keys) {
-        boolean lasts = outage.untilMillis() == Outage.NOT_YET;
-        long until = lasts ? System.currentTimeMillis() : outage.untilMillis();
-        return new OutageDocument.Seen(
+    private static OutageDocument.PeerOutage seen(Outage outage, Names names, List<OutageDocument.Conflict> keys) {
+        boolean isOngoing = outage.untilMillis() == Outage.NOT_YET;
+        long until = isOngoing ? System.currentTimeMillis() : outage.untilMillis();
+        return new OutageDocument.PeerOutage(
                 names.of(outage.peer()),
                 outage.sinceStart(),
                 Instant.ofEpochMilli(outage.fromMillis()).toString(),
-                lasts ? null : Instant.ofEpochMilli(until).toString(),
+                isOngoing ? null : Instant.ofEpochMilli(until).toString(),
                 (until - outage.fromMillis()) / MILLIS_PER_SECOND,
                 outage.writes(),
                 outage.objects(),

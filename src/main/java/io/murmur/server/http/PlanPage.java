@@ -33,7 +33,7 @@ final class PlanPage {
     CompletionStage<HttpResponse> answer(HttpRequest request) {
         PlanService service = plans.get();
         if (service == null) {
-            return sentence(
+            return textResponse(
                     503,
                     "This node belongs to no cluster yet; /health/ready says what it waits for. Send plans to another"
                             + " member.");
@@ -41,29 +41,29 @@ final class PlanPage {
             // Showing a draft recomputes its plan, which may be slow, so use another thread.
             return CompletableFuture.supplyAsync(() -> page(service.show()), Thread::startVirtualThread);
         } else if (!request.method().equals(HttpMethods.POST)) {
-            return sentence(405, "Use GET to see the plan, POST to change it.");
-        } else if (!LocalRequests.isFromHere(request)) {
-            return sentence(403, "A cluster is changed only from the machine of a node: run murmur plan there.");
+            return textResponse(405, "Use GET to see the plan, POST to change it.");
+        } else if (!LocalRequests.isFromLocalMachine(request)) {
+            return textResponse(403, "A cluster is changed only from the machine of a node: run murmur plan there.");
         }
-        return order(request.getUri().query(), service);
+        return executeAction(request.getUri().query(), service);
     }
 
-    private static CompletionStage<HttpResponse> order(Query query, PlanService service) {
+    private static CompletionStage<HttpResponse> executeAction(Query query, PlanService service) {
         String action = query.getOrElse("action", "");
         List<String> words = query.toList().stream()
                 .filter(pair -> pair.first().equals("word"))
                 .map(pair -> pair.second())
                 .toList();
         if (!query.getOrElse("cluster", "").equals(service.cluster())) {
-            return sentence(400, "The parameter cluster must be the id of this node's cluster.");
+            return textResponse(400, "The parameter cluster must be the id of this node's cluster.");
         } else if (words.stream().anyMatch(word -> word.chars().anyMatch(Character::isISOControl))) {
-            return sentence(400, "The parameter word must not have control characters.");
+            return textResponse(400, "The parameter word must not have control characters.");
         } else if (action.equals("token")) {
-            return sentence(200, service.joinToken());
+            return textResponse(200, service.joinToken());
         }
-        return service.order(action, words).thenApply(PlanPage::page).exceptionally(failure -> {
+        return service.execute(action, words).thenApply(PlanPage::page).exceptionally(failure -> {
             if (failure.getCause() instanceof PlanRefused refused) {
-                return HttpRoutes.sentence(409, "Not done: " + refused.getMessage() + ".");
+                return HttpRoutes.textResponse(409, "Not done: " + refused.getMessage() + ".");
             }
             throw new CompletionException(failure);
         });
@@ -73,7 +73,7 @@ final class PlanPage {
         return HttpRoutes.json(200, StatusJson.write(plan));
     }
 
-    private static CompletionStage<HttpResponse> sentence(int code, String text) {
-        return CompletableFuture.completedFuture(HttpRoutes.sentence(code, text));
+    private static CompletionStage<HttpResponse> textResponse(int code, String text) {
+        return CompletableFuture.completedFuture(HttpRoutes.textResponse(code, text));
     }
 }

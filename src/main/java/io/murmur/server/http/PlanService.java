@@ -19,5 +19,5 @@ public interface PlanService {
     /// is not possible.
     ///
     /// @param words the arguments of the action
-    CompletionStage<PlanDocument> order(String action, List<String> words);
+    CompletionStage<PlanDocument> execute(String action, List<String> words);
 }

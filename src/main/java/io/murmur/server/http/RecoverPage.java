@@ -34,33 +34,33 @@ final class RecoverPage {
 
     private HttpResponse blockingAnswer(HttpRequest request) {
         RecoveryService recoveryService = recovery.get();
-        boolean isMeant = request.method().equals(HttpMethods.POST);
+        boolean isPost = request.method().equals(HttpMethods.POST);
         if (recoveryService == null) {
-            return HttpRoutes.sentence(
+            return HttpRoutes.textResponse(
                     503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
-        } else if (!isMeant && !request.method().equals(HttpMethods.GET)) {
-            return HttpRoutes.sentence(405, "Use GET to check a recovery, POST to declare nodes lost.");
-        } else if (isMeant && !LocalRequests.isFromHere(request)) {
-            return HttpRoutes.sentence(
+        } else if (!isPost && !request.method().equals(HttpMethods.GET)) {
+            return HttpRoutes.textResponse(405, "Use GET to check a recovery, POST to declare nodes lost.");
+        } else if (isPost && !LocalRequests.isFromLocalMachine(request)) {
+            return HttpRoutes.textResponse(
                     403,
                     "Data directories are declared lost only from the machine of a node: run murmur recover there.");
         }
         Query query = request.getUri().query();
         String nodes = query.getOrElse("nodes", "");
-        if (nodes.isEmpty() && !isMeant && query.getOrElse("progress", "").equals("true")) {
+        if (nodes.isEmpty() && !isPost && query.getOrElse("progress", "").equals("true")) {
             return HttpRoutes.json(200, StatusJson.write(recoveryService.progress()));
         } else if (nodes.isEmpty()) {
-            return isMeant
-                    ? HttpRoutes.sentence(400, "The parameter nodes must name the nodes that are left.")
-                    : HttpRoutes.json(200, StatusJson.write(recoveryService.remains()));
-        } else if (isMeant
+            return isPost
+                    ? HttpRoutes.textResponse(400, "The parameter nodes must name the nodes that are left.")
+                    : HttpRoutes.json(200, StatusJson.write(recoveryService.remainingData()));
+        } else if (isPost
                 && !query.getOrElse("cluster", "")
-                        .equals(recoveryService.remains().cluster())) {
-            return HttpRoutes.sentence(400, "The parameter cluster must be the id of this node's cluster.");
+                        .equals(recoveryService.remainingData().cluster())) {
+            return HttpRoutes.textResponse(400, "The parameter cluster must be the id of this node's cluster.");
         }
-        String obstacle = recoveryService.declare(List.of(nodes.split(",")), isMeant);
+        String obstacle = recoveryService.declare(List.of(nodes.split(",")), isPost);
         return obstacle == null
-                ? HttpRoutes.json(200, StatusJson.write(recoveryService.remains()))
-                : HttpRoutes.sentence(409, "Not done: " + obstacle + ".");
+                ? HttpRoutes.json(200, StatusJson.write(recoveryService.remainingData()))
+                : HttpRoutes.textResponse(409, "Not done: " + obstacle + ".");
     }
 }

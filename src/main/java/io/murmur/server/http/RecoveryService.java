@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 public interface RecoveryService {
 
     /// Returns what data this node has left.
-    RecoveryDocument remains();
+    RecoveryDocument remainingData();
 
-    /// Returns the same as [#remains], and also what a recovery is still waiting for. Blocks while it tries to read
-    /// from all partitions.
+    /// Returns the same as [#remainingData], and also what a recovery is still waiting for. Blocks while it tries to
+    /// read from all partitions.
     RecoveryDocument progress();
 
     /// Checks whether all nodes except the given ones may be declared lost, and optionally declares them lost.
     ///
-    /// @param left the names of the remaining nodes
-    /// @param isMeant true to declare the other nodes lost, false to only check
+    /// @param survivors the names of the remaining nodes
+    /// @param applies true to declare the other nodes lost, false to only check
     /// @return null on success, or else a message that says what prevents it
     @Nullable
-    String declare(List<String> left, boolean isMeant);
+    String declare(List<String> survivors, boolean applies);
 }

@@ -39,10 +39,10 @@ final class StatusReport {
     ///
     /// @param withPartitions whether to list every partition
     static NodeStatus of(NodeView view, boolean withPartitions) {
-        return new StatusReport(view).make(withPartitions);
+        return new StatusReport(view).build(withPartitions);
     }
 
-    private NodeStatus make(boolean withPartitions) {
+    private NodeStatus build(boolean withPartitions) {
         NodeView.Agreement agreement = view.agreement();
         return new NodeStatus(
                 NodeStatus.FORMAT,
@@ -62,7 +62,7 @@ final class StatusReport {
                 view.integrity(),
                 view.databases(),
                 view.certificates(),
-                view.led(),
+                view.consensusPartitions(),
                 blockedTransactions());
     }
 
@@ -131,7 +131,7 @@ final class StatusReport {
                 member.answers(),
                 member.forMillis() / MILLIS_PER_SECOND,
                 member.pekko(),
-                member.heard());
+                member.lastReport());
     }
 
     private NodeStatus.Partitions partitions(PartitionMap partitionMap, boolean withEach) {
@@ -143,13 +143,13 @@ final class StatusReport {
         int ownedFirst = 0;
         for (int partition = 0; partition < partitionMap.partitions().count(); partition++) {
             List<NodeId> replicas = partitionMap.replicasOf(partition);
-            int owning = (int) replicas.stream().filter(available::contains).count();
-            byAvailable.merge(owning, 1, Integer::sum);
+            int availableReplicas = (int) replicas.stream().filter(available::contains).count();
+            byAvailable.merge(availableReplicas, 1, Integer::sum);
             owned += replicas.contains(identity.id()) ? 1 : 0;
             ownedFirst += replicas.getFirst().equals(identity.id()) ? 1 : 0;
             if (withEach) {
-                List<String> shown = replicas.stream().map(names::of).toList();
-                each.add(new NodeStatus.Partition(partition, partitionMap.epochOf(partition), shown, owning));
+                List<String> replicaNames = replicas.stream().map(names::of).toList();
+                each.add(new NodeStatus.Partition(partition, partitionMap.epochOf(partition), replicaNames, availableReplicas));
             }
         }
         List<NodeId> ids = members.stream()
@@ -170,8 +170,8 @@ final class StatusReport {
         Set<NodeId> available = new TreeSet<>();
         for (NodeView.Member member : members) {
             NodeId id = member.id();
-            boolean there = id != null && (id.equals(identity.id()) ? readiness.isReady() : member.reachable());
-            if (there && member.answers()) {
+            boolean isUp = id != null && (id.equals(identity.id()) ? readiness.isReady() : member.reachable());
+            if (isUp && member.answers()) {
                 available.add(id);
             }
         }

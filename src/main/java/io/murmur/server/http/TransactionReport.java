@@ -36,25 +36,25 @@ final class TransactionReport {
 
     TransactionsDocument listing() {
         return new TransactionsDocument(
-                blocked.stream().map(one -> describe(one, null)).toList());
+                blocked.stream().map(transaction -> describe(transaction, null)).toList());
     }
 
     /// Returns one entry per coordinator and namespace rather than per transaction, so that `/status` stays small.
     List<NodeStatus.BlockedTransactions> summary() {
         Map<List<String>, NodeStatus.BlockedTransactions> entries = new LinkedHashMap<>();
-        for (TransactionService.Blocked one : blocked) {
-            String name = nameOf(coordinatorOf(one));
+        for (TransactionService.Blocked transaction : blocked) {
+            String name = nameOf(coordinatorOf(transaction));
             entries.merge(
-                    List.of(name, one.namespace()),
-                    new NodeStatus.BlockedTransactions(name, one.namespace(), 1, one.ageMillis() / MILLIS_PER_SECOND),
+                    List.of(name, transaction.namespace()),
+                    new NodeStatus.BlockedTransactions(name, transaction.namespace(), 1, transaction.ageMillis() / MILLIS_PER_SECOND),
                     (older, _) -> new NodeStatus.BlockedTransactions(
-                            name, one.namespace(), older.count() + 1, older.oldestSeconds()));
+                            name, transaction.namespace(), older.count() + 1, older.oldestSeconds()));
         }
         return List.copyOf(entries.values());
     }
 
     /// Returns the nodes that have this name or id.
-    Set<NodeId> nodesCalled(String nameOrId) {
+    Set<NodeId> nodesNamed(String nameOrId) {
         return Stream.concat(names.keySet().stream(), blocked.stream().map(TransactionReport::coordinatorOf))
                 .filter(node -> nameOf(node).equals(nameOrId) || node.toString().equals(nameOrId))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -65,18 +65,18 @@ final class TransactionReport {
     TransactionsDocument resolved(Map<TransactionId, Resolution> outcomes) {
         Map<TransactionId, Resolution> rest = new LinkedHashMap<>(outcomes);
         List<TransactionsDocument.Transaction> all = new ArrayList<>();
-        for (TransactionService.Blocked one : blocked) {
-            Resolution outcome = rest.remove(one.header().id());
+        for (TransactionService.Blocked transaction : blocked) {
+            Resolution outcome = rest.remove(transaction.header().id());
             if (outcome != null) {
-                all.add(describe(one, Names.words(outcome)));
+                all.add(describe(transaction, Names.words(outcome)));
             }
         }
         rest.forEach((id, outcome) -> all.add(describe(id, "", List.of(), 0, Names.words(outcome))));
         return new TransactionsDocument(all);
     }
 
-    private TransactionsDocument.Transaction describe(TransactionService.Blocked one, @Nullable String outcome) {
-        return describe(one.header().id(), one.namespace(), one.header().groups(), one.ageMillis(), outcome);
+    private TransactionsDocument.Transaction describe(TransactionService.Blocked transaction, @Nullable String outcome) {
+        return describe(transaction.header().id(), transaction.namespace(), transaction.header().groups(), transaction.ageMillis(), outcome);
     }
 
     private TransactionsDocument.Transaction describe(
@@ -91,8 +91,8 @@ final class TransactionReport {
                 outcome);
     }
 
-    private static NodeId coordinatorOf(TransactionService.Blocked one) {
-        return one.header().id().coordinator();
+    private static NodeId coordinatorOf(TransactionService.Blocked transaction) {
+        return transaction.header().id().coordinator();
     }
 
     private String nameOf(NodeId node) {

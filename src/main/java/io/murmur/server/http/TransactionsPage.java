@@ -33,30 +33,30 @@ final class TransactionsPage {
         TransactionService service = view.transactions();
         Query query = request.getUri().query();
         if (agreement == null || service == null) {
-            return refusal(503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
+            return errorResponse(503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
         } else if (request.method().equals(HttpMethods.GET)) {
             return CompletableFuture.completedFuture(json(new TransactionReport(service).listing()));
         } else if (!request.method().equals(HttpMethods.POST)) {
-            return refusal(405, "Use GET to list blocked transactions, POST to resolve them.");
-        } else if (!LocalRequests.isFromHere(request)) {
-            return refusal(
+            return errorResponse(405, "Use GET to list blocked transactions, POST to resolve them.");
+        } else if (!LocalRequests.isFromLocalMachine(request)) {
+            return errorResponse(
                     403, "Transactions are resolved only from the machine of a node: run murmur transactions there.");
         } else if (!query.getOrElse("cluster", "").equals(agreement.cluster().toString())) {
-            return refusal(400, "The parameter cluster must be the id of this node's cluster.");
+            return errorResponse(400, "The parameter cluster must be the id of this node's cluster.");
         }
         String node = query.getOrElse("resolve", "");
         return node.isEmpty()
-                ? refusal(400, "The parameter resolve must be the name or the id of a node.")
+                ? errorResponse(400, "The parameter resolve must be the name or the id of a node.")
                 : resolve(service, node);
     }
 
     private static CompletionStage<HttpResponse> resolve(TransactionService service, String nameOrId) {
         TransactionReport report = new TransactionReport(service);
-        return report.nodesCalled(nameOrId).stream()
+        return report.nodesNamed(nameOrId).stream()
                 .map(service::resolve)
                 .reduce((one, other) -> one.thenCombine(other, TransactionsPage::union))
                 .map(all -> all.thenApply(outcomes -> json(report.resolved(outcomes))))
-                .orElseGet(() -> refusal(
+                .orElseGet(() -> errorResponse(
                         409,
                         "Not done: no node with the name or id \"" + nameOrId
                                 + "\" is known. murmur transactions lists the coordinators of blocked transactions."));
@@ -73,7 +73,7 @@ final class TransactionsPage {
         return HttpRoutes.json(200, StatusJson.write(document));
     }
 
-    private static CompletionStage<HttpResponse> refusal(int code, String text) {
-        return CompletableFuture.completedFuture(HttpRoutes.sentence(code, text));
+    private static CompletionStage<HttpResponse> errorResponse(int code, String text) {
+        return CompletableFuture.completedFuture(HttpRoutes.textResponse(code, text));
     }
 }

@@ -34,13 +34,13 @@ final class VerificationReport {
     ///
     /// @param reads whether the replicas read all their rows
     /// @param withAll whether to also list the partitions whose replicas hold the same data
-    Verification of(NodeView.Audited audited, boolean reads, boolean withAll) {
+    Verification of(NodeView.AuditResult audited, boolean reads, boolean withAll) {
         AuditReport report = audited.report();
         Map<String, Integer> byVerdict = new TreeMap<>();
         report.partitions().forEach(each -> byVerdict.merge(text(each.verdict()), 1, Integer::sum));
         Map<String, String> declined = new TreeMap<>();
         report.declined().forEach((node, why) -> declined.put(names.of(node), Names.words(why)));
-        LedVerificationReport groups = new LedVerificationReport(names);
+        ConsensusVerificationReport groups = new ConsensusVerificationReport(names);
         return new Verification(
                 Verification.FORMAT,
                 view.identity().name(),
@@ -49,7 +49,7 @@ final class VerificationReport {
                 audited.seconds(),
                 text(worst(audited)),
                 report.finished()
-                        && audited.led().stream().allMatch(led -> led.found().isFinished()),
+                        && audited.consensusPartitions().stream().allMatch(compared -> compared.found().isFinished()),
                 reads,
                 report.partitions().stream()
                         .mapToLong(found -> found.counts().rows())
@@ -65,14 +65,14 @@ final class VerificationReport {
                         .filter(each -> withAll || each.verdict() != Verdict.AGREED)
                         .map(this::partition)
                         .toList(),
-                OutageReport.counts(view.cuts(), names),
-                groups.of(audited.led(), ReplicationProtocol.RAFT, withAll),
-                groups.of(audited.led(), ReplicationProtocol.PAXOS, withAll));
+                OutageReport.counts(view.outages(), names),
+                groups.of(audited.consensusPartitions(), ReplicationProtocol.RAFT, withAll),
+                groups.of(audited.consensusPartitions(), ReplicationProtocol.PAXOS, withAll));
     }
 
-    private static Verdict worst(NodeView.Audited audited) {
-        return audited.led().stream()
-                .map(led -> LedVerificationReport.verdictOf(led.found()))
+    private static Verdict worst(NodeView.AuditResult audited) {
+        return audited.consensusPartitions().stream()
+                .map(compared -> ConsensusVerificationReport.verdictOf(compared.found()))
                 .reduce(audited.report().verdict(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
@@ -86,21 +86,21 @@ final class VerificationReport {
                 text(found.verdict()),
                 found.statements().stream()
                         .map(this::replica)
-                        .sorted(Comparator.comparing(Verification.Owner::name))
+                        .sorted(Comparator.comparing(Verification.ReplicaState::name))
                         .toList(),
                 found.keys().stream().map(this::key).toList(),
                 found.flaws().stream().map(this::damage).toList(),
                 found.counts().moreFlaws());
     }
 
-    private Verification.Owner replica(AuditReport.Statement said) {
-        return new Verification.Owner(
-                names.of(said.replica()),
-                said.replica().toString(),
-                said.epoch(),
-                hex(said.clock()),
-                said.events(),
-                hex(said.root()));
+    private Verification.ReplicaState replica(AuditReport.Statement statement) {
+        return new Verification.ReplicaState(
+                names.of(statement.replica()),
+                statement.replica().toString(),
+                statement.epoch(),
+                hex(statement.clock()),
+                statement.events(),
+                hex(statement.root()));
     }
 
     private Verification.DifferingKey key(AuditReport.DifferingKey differing) {

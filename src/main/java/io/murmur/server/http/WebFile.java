@@ -42,9 +42,9 @@ public record WebFile(String mediaType, String text) {
         if (!matcher.matches()) {
             return null;
         }
-        String ofCharts = CHART_FILES.get(path);
+        String chartFile = CHART_FILES.get(path);
         try (InputStream in = WebFile.class.getResourceAsStream(
-                ofCharts == null ? "/io/murmur/" + path : chartsFolder() + ofCharts)) {
+                chartFile == null ? "/io/murmur/" + path : chartsDirectory() + chartFile)) {
             return in == null
                     ? null
                     : new WebFile(
@@ -55,7 +55,7 @@ public record WebFile(String mediaType, String text) {
         }
     }
 
-    private static String chartsFolder() throws IOException {
+    private static String chartsDirectory() throws IOException {
         Properties charts = new Properties();
         try (InputStream in = WebFile.class.getResourceAsStream(CHARTS_VERSION)) {
             charts.load(Objects.requireNonNull(in, CHARTS_VERSION));

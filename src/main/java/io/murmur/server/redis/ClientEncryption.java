@@ -38,7 +38,7 @@ final class ClientEncryption {
 
     /// Adds the TLS handlers to an empty pipeline.
     void addTo(ChannelPipeline pipeline) {
-        pipeline.addLast(isRequired() ? handler() : new FirstByte());
+        pipeline.addLast(isRequired() ? handler() : new TlsDetector());
         pipeline.addLast(new TlsEvents());
     }
 
@@ -50,7 +50,7 @@ final class ClientEncryption {
 
     /// Detects from the first byte of a connection whether the client uses TLS. No Redis command starts with the same
     /// byte as a TLS handshake.
-    private final class FirstByte extends ChannelInboundHandlerAdapter {
+    private final class TlsDetector extends ChannelInboundHandlerAdapter {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
@@ -82,9 +82,9 @@ final class ClientEncryption {
         }
 
         private void report(ChannelHandlerContext context, Throwable cause) {
-            String sentence = HandshakeFailure.sentence(cause);
-            if (sentence != null && context.channel().remoteAddress() instanceof InetSocketAddress address) {
-                audit.refusedHandshake(address, sentence);
+            String reason = HandshakeFailure.describe(cause);
+            if (reason != null && context.channel().remoteAddress() instanceof InetSocketAddress address) {
+                audit.refusedHandshake(address, reason);
             }
         }
 

@@ -2,7 +2,7 @@ package io.murmur.server.redis;
 
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.connection.ConnectionHandler;
-import io.murmur.server.redis.connection.ConnectionSupplies;
+import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -21,22 +21,22 @@ import org.jspecify.annotations.Nullable;
 /// all ports together.
 final class ConnectionGate {
 
-    private static final byte[] FULL = "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] TOO_MANY_CLIENTS = "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
 
     private final int connectionsMax;
-    private final ConnectionSupplies supplies;
+    private final ConnectionDependencies dependencies;
     private final @Nullable ClientEncryption encryption;
-    private final AtomicInteger inside = new AtomicInteger();
+    private final AtomicInteger openConnections = new AtomicInteger();
     private final ChannelGroup channels;
 
     /// @param encryption null if the server does not use TLS
     ConnectionGate(
             int connectionsMax,
-            ConnectionSupplies supplies,
+            ConnectionDependencies dependencies,
             @Nullable ClientEncryption encryption,
             EventExecutor executor) {
         this.connectionsMax = connectionsMax;
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.encryption = encryption;
         this.channels = new DefaultChannelGroup(executor, true);
     }
@@ -44,35 +44,35 @@ final class ConnectionGate {
     /// Returns the Netty handler that sets up the new connections of one port.
     ///
     /// @param registry the commands of that port
-    ChannelHandler entrance(CommandRegistry registry) {
-        return new Entrance(registry);
+    ChannelHandler initializer(CommandRegistry registry) {
+        return new Initializer(registry);
     }
 
     @Sharable
-    private final class Entrance extends ChannelInitializer<Channel> {
+    private final class Initializer extends ChannelInitializer<Channel> {
 
         private final CommandRegistry registry;
 
-        Entrance(CommandRegistry registry) {
+        Initializer(CommandRegistry registry) {
             this.registry = registry;
         }
 
         @Override
         protected void initChannel(Channel channel) {
             channels.add(channel);
-            var _ = channel.closeFuture().addListener(_ -> inside.decrementAndGet());
-            if (inside.incrementAndGet() > connectionsMax) {
-                supplies.statistics().rejected().increment();
+            var _ = channel.closeFuture().addListener(_ -> openConnections.decrementAndGet());
+            if (openConnections.incrementAndGet() > connectionsMax) {
+                dependencies.statistics().rejected().increment();
                 channel.config().setAutoRead(false);
                 // A TLS client could not read an unencrypted error, so it is only disconnected.
-                boolean isUnderstood = encryption == null || !encryption.isRequired();
-                var _ = channel.writeAndFlush(isUnderstood ? Unpooled.wrappedBuffer(FULL) : Unpooled.EMPTY_BUFFER)
+                boolean acceptsPlainText = encryption == null || !encryption.isRequired();
+                var _ = channel.writeAndFlush(acceptsPlainText ? Unpooled.wrappedBuffer(TOO_MANY_CLIENTS) : Unpooled.EMPTY_BUFFER)
                         .addListener(ChannelFutureListener.CLOSE);
             } else {
                 if (encryption != null) {
                     encryption.addTo(channel.pipeline());
                 }
-                channel.pipeline().addLast(new ConnectionHandler(supplies, registry));
+                channel.pipeline().addLast(new ConnectionHandler(dependencies, registry));
             }
         }
     }

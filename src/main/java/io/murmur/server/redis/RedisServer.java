@@ -12,7 +12,7 @@ import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.cluster.TopologyView;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.connection.ConnectionSupplies;
+import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.murmur.server.redis.connection.LargeArguments;
 import io.murmur.server.redis.connection.MemoryBudget;
 import io.murmur.server.redis.data.ExpiryOptions;
@@ -66,7 +66,7 @@ public final class RedisServer {
     private static final long CLOSE_MILLIS = 1_000;
 
     private final RedisServerSettings settings;
-    private final ConnectionSupplies supplies;
+    private final ConnectionDependencies dependencies;
     private final EventLoopGroup loops;
     private final boolean ownsLoops;
     private final ConnectionGate gate;
@@ -116,7 +116,7 @@ public final class RedisServer {
                 TimeUnit.MILLISECONDS.toNanos(settings.slowMillis()),
                 wallClock,
                 new ShownClusterCache(cluster, ServerMode.CLUSTER));
-        this.supplies = new ConnectionSupplies(
+        this.dependencies = new ConnectionDependencies(
                 cluster.current().self().id(),
                 settings.connectionLimits(),
                 services.operations(),
@@ -130,41 +130,41 @@ public final class RedisServer {
                 new MemoryBudget(settings.totalBytesMax()),
                 LargeArguments.inHeapOf(
                         Runtime.getRuntime().maxMemory(),
-                        () -> settings.value().isChosen() || cluster.takesLargeValues()),
+                        () -> settings.value().isConfigured() || cluster.takesLargeValues()),
                 slowLog,
                 new CommandSampler(services.namespaces(), slowLog, System.nanoTime()),
                 new WrittenEvents(cluster.current().partitions(), services.namespaces()),
                 new KeyEvents(services.broker()),
                 services.tracking(),
-                loopsOf("redis-subscribers"),
+                newEventLoops("redis-subscribers"),
                 wallClock);
         this.sentinel =
-                new Sentinel(settings.sentinelNames(), services.topology(), services.broker(), supplies.sessions());
-        ServerCommands commands = new ServerCommands(settings, services, supplies, sentinel, random.nextLong());
+                new Sentinel(settings.sentinelNames(), services.topology(), services.broker(), dependencies.sessions());
+        ServerCommands commands = new ServerCommands(settings, services, dependencies, sentinel, random.nextLong());
         this.slots = new ShownClusterCache(cluster, ServerMode.CLUSTER);
-        CommandRegistry ofCluster = commands.of(slots);
-        CommandRegistry ofSingle = commands.of(new ShownClusterCache(cluster, ServerMode.STANDALONE));
+        CommandRegistry clusterCommands = commands.of(slots);
+        CommandRegistry plainCommands = commands.of(new ShownClusterCache(cluster, ServerMode.STANDALONE));
         ServerTls tls = services.tls();
         ClientEncryption encryption =
                 tls == null ? null : new ClientEncryption(tls, services.users().audit());
         RaftServices raft = services.raft();
         this.ownsLoops = raft == null || raft.plan().get().isEmpty() || settings.threads() > 1;
         this.loops = raft == null || ownsLoops
-                ? loopsOf("redis-door")
+                ? newEventLoops("redis-door")
                 : raft.thread().loops();
-        this.gate = new ConnectionGate(settings.connectionsMax(), supplies, encryption, loops.next());
+        this.gate = new ConnectionGate(settings.connectionsMax(), dependencies, encryption, loops.next());
         try {
-            this.listener = listen(settings.port(), "murmur.ports.redis", ofCluster);
-            this.single = listenAsOne(ofSingle);
-        } catch (IOException taken) {
+            this.listener = listen(settings.port(), "murmur.ports.redis", clusterCommands);
+            this.single = listenOnPlainPort(plainCommands);
+        } catch (IOException bindFailure) {
             gate.closeAll(CLOSE_MILLIS);
-            endLoops();
-            throw taken;
+            shutDownLoops();
+            throw bindFailure;
         }
     }
 
     /// Creates a group of event loops. Each thread starts only when it gets its first connection.
-    private EventLoopGroup loopsOf(String name) {
+    private EventLoopGroup newEventLoops(String name) {
         return new MultiThreadIoEventLoopGroup(
                 settings.threads(), new DefaultThreadFactory(name), NioIoHandler.newFactory());
     }
@@ -196,7 +196,7 @@ public final class RedisServer {
                 .childOption(
                         ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(pipeline.outputLowBytes(), pipeline.outputHighBytes()))
-                .childHandler(gate.entrance(registry))
+                .childHandler(gate.initializer(registry))
                 .bind(settings.bindHost(), port)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -211,18 +211,18 @@ public final class RedisServer {
 
     /// Binds the plain port. If the port is in use, startup fails only if the operator has configured it explicitly.
     /// If it is merely the default, this method logs a warning and returns null.
-    private @Nullable Channel listenAsOne(CommandRegistry registry) throws IOException {
+    private @Nullable Channel listenOnPlainPort(CommandRegistry registry) throws IOException {
         RedisServerSettings.SinglePort port = settings.single();
         try {
             return listen(port.number(), "murmur.ports.single", registry);
-        } catch (IOException taken) {
+        } catch (IOException bindFailure) {
             if (port.isRequired()) {
-                throw taken;
+                throw bindFailure;
             }
             LOG.warn(
                     "This node has no plain port for clients without cluster support: murmur.ports.single is"
                     + " not set, and the default port is in use ({})",
-                    taken.getMessage());
+                    bindFailure.getMessage());
             return null;
         }
     }
@@ -257,18 +257,18 @@ public final class RedisServer {
 
     /// Returns the server's counters, for metrics.
     public ServerStatistics statistics() {
-        return supplies.statistics();
+        return dependencies.statistics();
     }
 
     /// Returns a summary of recent client commands. Calling this method starts the sampling of commands, or keeps it
     /// running.
     public Activity activity() {
-        return supplies.sampler().read(System.nanoTime());
+        return dependencies.sampler().read(System.nanoTime());
     }
 
     /// Returns the number of open connections.
     public int connections() {
-        return supplies.sessions().size();
+        return dependencies.sessions().size();
     }
 
     /// Registers an action that runs when the server stops listening or one of its threads ends, for any reason.
@@ -277,7 +277,7 @@ public final class RedisServer {
         if (single != null) {
             single.closeFuture().addListener(_ -> action.run());
         }
-        for (EventLoopGroup group : List.of(loops, supplies.subscriberLoops())) {
+        for (EventLoopGroup group : List.of(loops, dependencies.subscriberLoops())) {
             group.forEach(loop -> loop.terminationFuture().addListener(_ -> action.run()));
         }
     }
@@ -290,22 +290,22 @@ public final class RedisServer {
         if (single != null) {
             single.close().awaitUninterruptibly();
         }
-        for (Session session : supplies.sessions().all()) {
+        for (Session session : dependencies.sessions().all()) {
             session.link().drain();
         }
         gate.awaitEnd(drainMillis);
         gate.closeAll(CLOSE_MILLIS);
-        endLoops();
+        shutDownLoops();
     }
 
-    private void endLoops() {
-        end(supplies.subscriberLoops());
+    private void shutDownLoops() {
+        shutDown(dependencies.subscriberLoops());
         if (ownsLoops) {
-            end(loops);
+            shutDown(loops);
         }
     }
 
-    private static void end(EventLoopGroup group) {
+    private static void shutDown(EventLoopGroup group) {
         group.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 }

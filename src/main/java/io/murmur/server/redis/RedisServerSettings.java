@@ -61,20 +61,20 @@ public record RedisServerSettings(
 
     /// The maximum length of a value.
     ///
-    /// @param isChosen whether the operator has configured the limit. If not, the smaller limit of the first release
-    ///     applies until all members accept larger values
-    public record ValueLimit(int bytesMax, boolean isChosen) {
+    /// @param isConfigured whether the operator has configured the limit. If not, the smaller limit of the first
+    ///     release applies until all members accept larger values
+    public record ValueLimit(int bytesMax, boolean isConfigured) {
 
-        private static final int BYTES_USUALLY = 16 << 20;
+        private static final int DEFAULT_BYTES_MAX = 16 << 20;
         /// The default limit is the heap size divided by this number. The number allows for the JVM reporting less
         /// than the configured size, such as 192 MiB, because part of the heap is never in use.
         private static final int HEAP_PER_BYTE = 45;
 
         /// Returns the default limit for a heap size, rounded down to whole MiB.
         ///
-        /// @param roomBytes a further upper bound that other limits impose
-        public static ValueLimit inHeapOf(long heapBytes, long roomBytes) {
-            long bytes = Math.min(Math.min(heapBytes / HEAP_PER_BYTE, roomBytes), BYTES_USUALLY);
+        /// @param upperBoundBytes a further upper bound that other limits impose
+        public static ValueLimit inHeapOf(long heapBytes, long upperBoundBytes) {
+            long bytes = Math.min(Math.min(heapBytes / HEAP_PER_BYTE, upperBoundBytes), DEFAULT_BYTES_MAX);
             return new ValueLimit((int) Math.max(bytes >> 20, 1) << 20, false);
         }
     }
@@ -88,7 +88,7 @@ public record RedisServerSettings(
     /// @param ofRaft the limit for commands on keys of `raft` and `paxos` namespaces
     /// @param ofOthers the limit for all other commands; at most `ofRaft`
     public record ArgumentLimit(int ofRaft, int ofOthers) {
-        private static final int MOST = 1 << 20;
+        private static final int UPPER_BOUND = 1 << 20;
 
         /// The default for `ofOthers`. A leaderless command needs one operation for each key, and many more
         /// operations could not finish within the command's timeout.
@@ -99,7 +99,7 @@ public record RedisServerSettings(
         private static final int HEAP_PER_ARGUMENT = 720;
 
         public ArgumentLimit {
-            require(ofRaft, 16, MOST, "arguments-max");
+            require(ofRaft, 16, UPPER_BOUND, "arguments-max");
             require(ofOthers, 16, ofRaft, "arguments-max");
         }
 
@@ -111,7 +111,7 @@ public record RedisServerSettings(
         /// Returns the default limit for a maximum heap size.
         public static ArgumentLimit inHeapOf(long heapBytes) {
             long arguments = heapBytes / HEAP_PER_ARGUMENT / OF_OTHERS * OF_OTHERS;
-            return new ArgumentLimit(Math.clamp(arguments, OF_OTHERS, MOST), OF_OTHERS);
+            return new ArgumentLimit(Math.clamp(arguments, OF_OTHERS, UPPER_BOUND), OF_OTHERS);
         }
     }
 

@@ -11,11 +11,11 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.collection.CollectionCommands;
 import io.murmur.server.redis.command.AccessLog;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.connection.ConnectionSupplies;
+import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.murmur.server.redis.copy.CopyCommands;
 import io.murmur.server.redis.data.Arguments;
 import io.murmur.server.redis.data.DataCommands;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.data.ExpiryOptions;
 import io.murmur.server.redis.data.OperationIds;
 import io.murmur.server.redis.group.FencedCommands;
@@ -39,8 +39,8 @@ final class ServerCommands {
 
     private final RedisServerSettings settings;
     private final RedisServer.Services services;
-    private final ConnectionSupplies connections;
-    private final DataSupplies keys;
+    private final ConnectionDependencies connections;
+    private final DataDependencies keys;
     private final AccessLog accessLog;
     private final Sentinel sentinel;
 
@@ -48,14 +48,14 @@ final class ServerCommands {
     ServerCommands(
             RedisServerSettings settings,
             RedisServer.Services services,
-            ConnectionSupplies connections,
+            ConnectionDependencies connections,
             Sentinel sentinel,
             long origin) {
         this.settings = settings;
         this.services = services;
         this.sentinel = sentinel;
         this.connections = connections;
-        this.keys = new DataSupplies(
+        this.keys = new DataDependencies(
                 services.namespaces(),
                 new OperationIds(origin, connections.wallClock()),
                 new Arguments(settings.keyBytesMax()),
@@ -69,20 +69,20 @@ final class ServerCommands {
         ServerMode mode = cluster.mode();
         CommandRegistry registry =
                 new CommandRegistry(table, accessLog, settings.arguments().ofOthers());
-        new DataCommands(keys, cluster, connections.written()).writeInto(registry);
-        RedisServer.RaftServices led = services.raft();
+        new DataCommands(keys, cluster, connections.written()).registerIn(registry);
+        RedisServer.RaftServices groupServices = services.raft();
         new KeyspaceCommands(
                         keys,
                         cluster,
                         services.tracking(),
-                        led == null
+                        groupServices == null
                                 ? null
-                                : new KeyspaceCommands.Groups(led.plan(), led.commands(), (int)
+                                : new KeyspaceCommands.Groups(groupServices.plan(), groupServices.commands(), (int)
                                         settings.connectionLimits().commandTimeoutMillis()))
                 .writeInto(registry);
-        new CopyCommands(keys, cluster, settings.valueBytesMax()).writeInto(registry);
-        new CollectionCommands(keys).writeInto(registry);
-        new SortedSetCommands(keys).writeInto(registry);
+        new CopyCommands(keys, cluster, settings.valueBytesMax()).registerIn(registry);
+        new CollectionCommands(keys).registerIn(registry);
+        new SortedSetCommands(keys).registerIn(registry);
         ServerFacts server = new ServerFacts(
                 version(),
                 connections.wallClock().millis(),
@@ -98,12 +98,12 @@ final class ServerCommands {
                 services.broker(),
                 services.tracking(),
                 connections.wallClock());
-        new AdminCommands(server, table, new KeyspaceLines(keys, cluster)::find).writeInto(registry);
-        new UserCommands(server, services.users(), accessLog, table).writeInto(registry);
+        new AdminCommands(server, table, new KeyspaceLines(keys, cluster)::find).registerIn(registry);
+        new UserCommands(server, services.users(), accessLog, table).registerIn(registry);
         new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).writeInto(registry);
         new SentinelCommands(sentinel, cluster).writeInto(registry);
-        new TrackingCommands(services.tracking(), connections.sessions()).writeInto(registry);
-        new TraceCommands(cluster, connections.slowLog()).writeInto(registry);
+        new TrackingCommands(services.tracking(), connections.sessions()).registerIn(registry);
+        new TraceCommands(cluster, connections.slowLog()).registerIn(registry);
         RedisServer.RaftServices raft = services.raft();
         GroupTransactions transactions = null;
         if (raft != null) {

@@ -13,8 +13,8 @@ import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.consensus.paxos.PaxosNode;
 import io.murmur.consensus.paxos.PaxosReplica;
 import io.murmur.consensus.paxos.PaxosStep;
-import io.murmur.consensus.paxos.PaxosSupplies;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.consensus.paxos.PaxosDependencies;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     private final GroupHost host;
-    private final Surroundings surroundings;
+    private final CommandEnvironment environment;
     private final Ledger ledger;
     private final PaxosMeter meter;
     private final PaxosReplica replica;
@@ -46,18 +46,18 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     HostedPaxosGroup(GroupHost host, Replicas replicas, Ledger ledger, PaxosNode node, PaxosMeter meter) {
         this.host = host;
-        this.surroundings = host.surroundings();
+        this.environment = host.surroundings();
         this.ledger = ledger;
         this.meter = meter;
-        ShardSettings all = host.settings();
+        ShardSettings shardSettings = host.settings();
         var settings = new GroupSettings(
-                all.changeBytesMax(),
-                all.runMillisMax(),
-                surroundings,
-                all.raft().safeguards());
-        var supplies = new PaxosSupplies(
+                shardSettings.changeBytesMax(),
+                shardSettings.runMillisMax(),
+                environment,
+                shardSettings.raft().safeguards());
+        var dependencies = new PaxosDependencies(
                 host.view().self(), node, host.rows(), ledger, host.engine(), settings, host.random());
-        this.replica = new PaxosReplica(supplies, replicas, this);
+        this.replica = new PaxosReplica(dependencies, replicas, this);
     }
 
     GroupId id() {
@@ -107,7 +107,7 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public void expire() {
-        replica.look();
+        replica.runPeriodic();
     }
 
     @Override
@@ -180,8 +180,8 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     }
 
     @Override
-    public GroupMessage.Standing standing() {
-        return new GroupMessage.Standing(
+    public GroupMessage.ReplicaStatus standing() {
+        return new GroupMessage.ReplicaStatus(
                 0, isVoter() ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING, null);
     }
 
@@ -232,7 +232,7 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public void changed(Key key, long writer) {
-        surroundings.changed(key, writer);
+        environment.changed(key, writer);
     }
 
     @Override

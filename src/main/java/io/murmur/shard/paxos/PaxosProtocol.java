@@ -38,18 +38,18 @@ public final class PaxosProtocol implements GroupProtocol {
     private final ShardView view;
     private final Predicate<GroupId> runs;
     private final PaxosNode node;
-    private final PaxosStatistics figures;
+    private final PaxosStatistics statistics;
     private final Suspects suspects;
 
     /// Creates the protocol for one shard.
     ///
     /// @param runs tests whether a group is a Paxos group
-    public PaxosProtocol(ShardView view, Predicate<GroupId> runs, PaxosNode node, PaxosStatistics figures) {
+    public PaxosProtocol(ShardView view, Predicate<GroupId> runs, PaxosNode node, PaxosStatistics statistics) {
         this.view = view;
         this.runs = runs;
         this.node = node;
-        this.figures = figures;
-        this.suspects = new Suspects(view::heardNanos);
+        this.statistics = statistics;
+        this.suspects = new Suspects(view::lastHeardNanos);
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class PaxosProtocol implements GroupProtocol {
     }
 
     @Override
-    public String word() {
+    public String name() {
         return "paxos";
     }
 
@@ -74,12 +74,12 @@ public final class PaxosProtocol implements GroupProtocol {
 
     @Override
     public StoredGroup restore(BytesReader checkpoint, ShardSettings settings) {
-        return new Stored(new Ledger(checkpoint), node, figures);
+        return new Stored(new Ledger(checkpoint), node, statistics);
     }
 
     @Override
     public Requester requester(Caller self, List<NodeId> voters, CallerSettings settings) {
-        return new PaxosCaller(self, voters, settings, node, suspects, figures);
+        return new PaxosCaller(self, voters, settings, node, suspects, statistics);
     }
 
     @Override
@@ -95,16 +95,16 @@ public final class PaxosProtocol implements GroupProtocol {
     @Override
     public void report(List<HostedGroup> hosted) {
         Set<GroupId> filling = new TreeSet<>();
-        for (HostedGroup one : hosted) {
-            if (one instanceof HostedPaxosGroup paxos && !paxos.isVoter()) {
+        for (HostedGroup replica : hosted) {
+            if (replica instanceof HostedPaxosGroup paxos && !paxos.isVoter()) {
                 filling.add(paxos.id());
             }
         }
         Set<GroupId> withoutMajority = view.groups().stream()
                 .filter(runs)
-                .filter(group -> !view.reachesMajority(group) || view.lacksRoom(group))
+                .filter(group -> !view.reachesMajority(group) || view.lacksDiskSpace(group))
                 .collect(Collectors.toCollection(TreeSet::new));
-        figures.publish(new PaxosStatistics.View(withoutMajority, filling));
+        statistics.publish(new PaxosStatistics.View(withoutMajority, filling));
     }
 
     @Override

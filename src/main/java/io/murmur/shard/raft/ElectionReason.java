@@ -27,7 +27,7 @@ public enum ElectionReason {
     /// Returns this reason as text for a log message.
     ///
     /// @param previous the name of the previous leader
-    String sentence(String previous) {
+    String describe(String previous) {
         return switch (this) {
             case START -> "no leader has been known since this node started";
             case HANDOVER -> previous + " handed over to the preferred leader";

@@ -30,16 +30,16 @@ import java.util.Set;
 /// replica's messages, log records and reads to the [GroupHost].
 final class HostedRaftGroup implements HostedGroup, GroupStep {
 
-    private static final int ENTRY_HEAD_BYTES_MAX = 16;
+    private static final int ENTRY_HEADER_BYTES_MAX = 16;
     private static final int ASK_EVERY_TICKS = 2;
-    private static final int STAND_AFTER_TICKS = 4;
+    private static final int CAMPAIGN_AFTER_TICKS = 4;
     private static final int URGE_EVERY_TICKS = 9;
 
     private final GroupHost host;
     private final ShardView view;
     private final GroupReplica replica;
-    private final EntryPlaces places;
-    private final ReplicaWatch watch;
+    private final EntryLocations locations;
+    private final ReplicaObserver observer;
 
     /// The number of records that the replica had written when the last batch was appended to the log.
     private long appended;
@@ -52,20 +52,20 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     private boolean hasLeft;
 
-    HostedRaftGroup(GroupHost host, GroupReplica replica, EntryPlaces places, ReplicaWatch watch) {
+    HostedRaftGroup(GroupHost host, GroupReplica replica, EntryLocations locations, ReplicaObserver observer) {
         this.host = host;
         this.view = host.view();
         this.replica = replica;
-        this.places = places;
-        this.watch = watch;
+        this.locations = locations;
+        this.observer = observer;
     }
 
     GroupId id() {
         return host.id();
     }
 
-    ReplicaWatch watch() {
-        return watch;
+    ReplicaObserver observer() {
+        return observer;
     }
 
     @Override
@@ -76,13 +76,13 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
                 stopIfRolledBack();
             }
             case GroupMessage.Submit submit -> replica.submit(submit, this);
-            case GroupMessage.Seek _ -> replica.seek(from, this);
-            case GroupMessage.AskRows ask -> replica.supply(from, ask, this);
+            case GroupMessage.AskLeader _ -> replica.handleLeaderQuery(from, this);
+            case GroupMessage.AskRows ask -> replica.handleSnapshotRequest(from, ask, this);
             case GroupMessage.Page page -> {
                 long bytes = bytesOf(page);
                 host.copied(bytes);
-                watch.received(bytes);
-                replica.take(page, this);
+                observer.received(bytes);
+                replica.applySnapshotPage(page, this);
             }
             default -> throw new InvariantViolation("a Raft replica cannot handle " + message);
         }
@@ -139,7 +139,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
                     .limit(1)
                     .anyMatch(view.self()::equals);
             host.touch();
-            replica.seekLeader(isPreferred || leaderless > STAND_AFTER_TICKS, this);
+            replica.seekLeader(isPreferred || leaderless > CAMPAIGN_AFTER_TICKS, this);
         }
         if (leaderless > 0 && leaderless % URGE_EVERY_TICKS == 0) {
             host.touch();
@@ -154,8 +154,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
-    public GroupMessage.Standing standing() {
-        return replica.standing();
+    public GroupMessage.ReplicaStatus standing() {
+        return replica.status();
     }
 
     @Override
@@ -165,7 +165,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         }
         if (hasLoaded) {
             replica.loaded(this);
-            hasLoaded = replica.isHolding() && !hasRoom();
+            hasLoaded = replica.hasHeldCommands() && !hasRoom();
             if (!hasLoaded) {
                 host.forgetLoaded(replica.waitsForPage());
             }
@@ -175,7 +175,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             expire();
         }
         replica.endBatch(this);
-        watch.look(replica.hasSnapshot(), now().nanos());
+        observer.observe(replica.hasSnapshot(), now().nanos());
     }
 
     @Override
@@ -257,7 +257,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public long neededFrom(long synced) {
-        return places.neededFrom(checkpointIndex, synced);
+        return locations.neededFrom(checkpointIndex, synced);
     }
 
     /// Rewrites either all entries after the checkpoint or none. They must fit into one record, because replaying
@@ -265,16 +265,16 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public void rewrite(long bytesMax) {
         RaftReplica log = replica.log();
-        List<LogEntry> open = new ArrayList<>();
+        List<LogEntry> uncheckpointed = new ArrayList<>();
         long bytes = 0;
         for (long index = Math.max(checkpointIndex, log.baseIndex()) + 1; index <= log.lastIndex(); index++) {
-            open.add(log.entry(index));
-            bytes += open.getLast().payload().length() + ENTRY_HEAD_BYTES_MAX;
+            uncheckpointed.add(log.entry(index));
+            bytes += uncheckpointed.getLast().payload().length() + ENTRY_HEADER_BYTES_MAX;
         }
         if (bytes <= bytesMax) {
-            places.repeat(host.nextRecord());
-            if (!open.isEmpty()) {
-                write(new RaftRecord.Entries(open));
+            locations.noteRewrite(host.nextRecord());
+            if (!uncheckpointed.isEmpty()) {
+                write(new RaftRecord.Entries(uncheckpointed));
             }
         }
     }
@@ -302,7 +302,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public void write(RaftRecord record) {
         host.write(out -> RaftFormat.write(record, out));
-        places.note(record, host.nextRecord());
+        locations.note(record, host.nextRecord());
     }
 
     @Override
@@ -336,7 +336,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
-    public void grew(long bytes) {
+    public void noteBatchGrowth(long bytes) {
         host.grew(bytes);
     }
 
@@ -352,6 +352,6 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public void roleChanged(RaftRole role, long term) {
-        watch.roleChanged(role, term);
+        observer.roleChanged(role, term);
     }
 }

@@ -57,12 +57,12 @@ final class RaftEvents {
 
     void startedElection(GroupId group, long term, ElectionReason reason, String previous) {
         elections++;
-        add(new Event(Kind.ELECTION, "", reason.sentence(previous)), group, term);
+        add(new Event(Kind.ELECTION, "", reason.describe(previous)), group, term);
     }
 
     void wonElection(GroupId group, long term, ElectionReason reason, String previous) {
         won.merge(reason, 1L, Long::sum);
-        add(new Event(Kind.WON, "", reason.sentence(previous)), group, term);
+        add(new Event(Kind.WON, "", reason.describe(previous)), group, term);
     }
 
     void follows(GroupId group, long term, String leader, String previous) {

@@ -23,16 +23,16 @@ import java.util.function.Predicate;
 public final class RaftProtocol implements GroupProtocol {
 
     private final Predicate<GroupId> runs;
-    private final RaftWatch watch;
+    private final RaftObserver observer;
 
     /// Creates the protocol for one shard.
     ///
     /// @param runs tests whether a group is a Raft group
-    /// @param figures receives the metrics of the groups
+    /// @param statistics receives the metrics of the groups
     /// @param names provides the names for logs and metrics
-    public RaftProtocol(ShardView view, Predicate<GroupId> runs, RaftStatistics figures, RaftNames names) {
+    public RaftProtocol(ShardView view, Predicate<GroupId> runs, RaftStatistics statistics, RaftNames names) {
         this.runs = runs;
-        this.watch = new RaftWatch(view, runs, figures, names);
+        this.observer = new RaftObserver(view, runs, statistics, names);
     }
 
     @Override
@@ -41,7 +41,7 @@ public final class RaftProtocol implements GroupProtocol {
     }
 
     @Override
-    public String word() {
+    public String name() {
         return "raft";
     }
 
@@ -58,7 +58,7 @@ public final class RaftProtocol implements GroupProtocol {
     @Override
     public StoredGroup restore(BytesReader checkpoint, ShardSettings settings) {
         return new StoredRaftGroup(
-                Checkpoint.readFrom(checkpoint), settings.raft().safeguards(), watch);
+                Checkpoint.readFrom(checkpoint), settings.raft().safeguards(), observer);
     }
 
     @Override
@@ -73,17 +73,17 @@ public final class RaftProtocol implements GroupProtocol {
 
     @Override
     public void report(List<HostedGroup> hosted) {
-        Map<GroupId, ReplicaWatch> replicas = new TreeMap<>();
-        for (HostedGroup one : hosted) {
-            if (one instanceof HostedRaftGroup raft) {
-                replicas.put(raft.id(), raft.watch());
+        Map<GroupId, ReplicaObserver> replicas = new TreeMap<>();
+        for (HostedGroup replica : hosted) {
+            if (replica instanceof HostedRaftGroup raft) {
+                replicas.put(raft.id(), raft.observer());
             }
         }
-        watch.refresh(replicas);
+        observer.refresh(replicas);
     }
 
     @Override
     public void close() {
-        watch.flush();
+        observer.flush();
     }
 }

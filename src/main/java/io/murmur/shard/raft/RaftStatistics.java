@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the metrics that [RaftWatch] publishes. This object exists before the shard is opened, and is empty until
+/// Holds the metrics that [RaftObserver] publishes. This object exists before the shard is opened, and is empty until
 /// then. It is written on the shard's thread, and may be read from any thread.
 public final class RaftStatistics {
 
@@ -24,7 +24,7 @@ public final class RaftStatistics {
 
     private volatile View view = new View(Map.of(), Set.of(), false);
     private volatile LongConsumer syncs = _ -> {};
-    private volatile @Nullable Path logFolder;
+    private volatile @Nullable Path logDirectory;
 
     /// Returns the last published state. It is up to about a second old, unless the shard's thread is stuck.
     public View view() {
@@ -44,18 +44,18 @@ public final class RaftStatistics {
         syncs.accept(nanos);
     }
 
-    public void logIsIn(Path folder) {
-        logFolder = folder;
+    public void setLogDirectory(Path directory) {
+        logDirectory = directory;
     }
 
     /// Returns the total size of the log files, including the files that are preallocated for later records. It reads
     /// the directory on each call.
     public long logBytes() {
-        Path folder = logFolder;
-        if (folder == null) {
+        Path directory = logDirectory;
+        if (directory == null) {
             return 0;
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (IOException | UncheckedIOException _) {
             // The directory is missing for a moment while corrupt files are replaced.

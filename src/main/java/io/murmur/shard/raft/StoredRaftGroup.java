@@ -22,20 +22,20 @@ final class StoredRaftGroup implements StoredGroup {
 
     private final Checkpoint checkpoint;
     private final LogState log;
-    private final EntryPlaces places = new EntryPlaces();
-    private final RaftWatch watch;
+    private final EntryLocations locations = new EntryLocations();
+    private final RaftObserver observer;
 
-    StoredRaftGroup(Checkpoint checkpoint, Safeguards safeguards, RaftWatch watch) {
+    StoredRaftGroup(Checkpoint checkpoint, Safeguards safeguards, RaftObserver observer) {
         this.checkpoint = checkpoint;
         this.log = checkpoint.log(safeguards);
-        this.watch = watch;
+        this.observer = observer;
     }
 
     @Override
     public void replay(BytesReader in, long record) {
         RaftRecord written = RaftFormat.readRecord(in);
         log.apply(written);
-        places.note(written, record);
+        locations.note(written, record);
     }
 
     @Override
@@ -54,12 +54,12 @@ final class StoredRaftGroup implements StoredGroup {
     public HostedGroup start(GroupHost host, Replicas replicas) {
         ShardSettings settings = host.settings();
         RaftReplica raft = new RaftReplica(host.view().self(), replicas, log, settings.raft(), host.random());
-        var ofGroup = new GroupSettings(
+        var groupSettings = new GroupSettings(
                 settings.changeBytesMax(),
                 settings.runMillisMax(),
                 host.surroundings(),
                 settings.raft().safeguards());
-        GroupReplica replica = new GroupReplica(raft, host.engine(), host.rows(), checkpoint, ofGroup, host.random());
-        return new HostedRaftGroup(host, replica, places, new ReplicaWatch(host.id(), raft, watch));
+        GroupReplica replica = new GroupReplica(raft, host.engine(), host.rows(), checkpoint, groupSettings, host.random());
+        return new HostedRaftGroup(host, replica, locations, new ReplicaObserver(host.id(), raft, observer));
     }
 }

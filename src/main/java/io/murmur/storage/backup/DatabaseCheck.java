@@ -26,16 +26,16 @@ public final class DatabaseCheck {
 
     /// Verifies the database and counts its contents.
     ///
-    /// @param wholeSnapshot tests whether the row of a snapshot is intact
+    /// @param isIntactSnapshot tests whether the row of a snapshot is intact
     /// @throws StorageFailure if the database is damaged. The message says where
-    public static Content of(Database database, Predicate<byte[]> wholeSnapshot) throws StorageFailure {
+    public static Content of(Database database, Predicate<byte[]> isIntactSnapshot) throws StorageFailure {
         database.verify();
         long keys = count(database, Family.OBJECTS, (_, _) -> true);
         count(database, Family.INDEX, (_, _) -> true);
         count(database, Family.DOTS, (_, _) -> true);
         long records = count(database, Family.JOURNAL, DatabaseCheck::isEvent);
         long snapshots = count(database, Family.SNAPSHOTS, (key, row) -> {
-            if (!wholeSnapshot.test(row)) {
+            if (!isIntactSnapshot.test(row)) {
                 throw new StorageFailure("the checksum of snapshot " + Keys.sequenceOf(key) + " of "
                         + Keys.persistenceIdOf(key) + " does not match");
             }
@@ -46,15 +46,15 @@ public final class DatabaseCheck {
     }
 
     /// Verifies one row, and returns whether to count it.
-    private interface Judge {
+    private interface RowCheck {
         boolean counts(byte[] key, byte[] row) throws StorageFailure;
     }
 
-    private static long count(Database database, Family family, Judge judge) throws StorageFailure {
+    private static long count(Database database, Family family, RowCheck rowCheck) throws StorageFailure {
         long count = 0;
         try (Rows rows = database.rows(family)) {
             for (rows.seekToFirst(); rows.isValid(); rows.next()) {
-                count += judge.counts(rows.key(), rows.value()) ? 1 : 0;
+                count += rowCheck.counts(rows.key(), rows.value()) ? 1 : 0;
             }
             rows.check();
         }

@@ -19,7 +19,7 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
 
     /// The format number that marks a copy as incomplete. A manifest with this number is written before the first
     /// file.
-    public static final int FORMAT_OF_BEGUN = 0;
+    public static final int INCOMPLETE_FORMAT = 0;
 
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'B', 'K'};
     private static final int FILES_MAX = 1 << 20;
@@ -51,8 +51,8 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
     }
 
     /// Returns the encoded manifest that marks a copy as incomplete.
-    public static byte[] begun() {
-        return new BytesWriter(16).raw(MAGIC).u16(FORMAT_OF_BEGUN).toByteArray();
+    public static byte[] incomplete() {
+        return new BytesWriter(16).raw(MAGIC).u16(INCOMPLETE_FORMAT).toByteArray();
     }
 
     /// Returns the format version of an encoded manifest.

@@ -1,5 +1,5 @@
-/// Supports offline copies of a data directory, which [io.murmur.storage.Backup] makes and verifies. [Manifest] lists
-/// the files of a copy, and [DatabaseCheck] reads every row.
+/// Supports offline copies of a data directory, which [io.murmur.storage.OfflineCopy] makes and verifies. [Manifest]
+/// lists the files of a copy, and [DatabaseCheck] reads every row.
 @NullMarked
 package io.murmur.storage.backup;
 

@@ -12,11 +12,11 @@ public final class StorageFailure extends IOException {
     private static final long serialVersionUID = 1L;
 
     /// The error messages of the operating system that do not indicate damaged data.
-    private static final List<String> OF_SYSTEM =
+    private static final List<String> SYSTEM_ERRORS =
             List.of("ermission denied", "No space left on device", "Read-only file system", "Too many open files");
 
     public StorageFailure(String what, Throwable cause) {
-        super(what + ": " + FileTrouble.sentence(cause), cause);
+        super(what + ": " + FileErrors.describe(cause), cause);
     }
 
     public StorageFailure(String what) {
@@ -24,8 +24,8 @@ public final class StorageFailure extends IOException {
     }
 
     /// Returns whether the operating system rejected the operation. The data may then be intact.
-    public boolean isOfSystem() {
+    public boolean isSystemError() {
         String message = String.valueOf(getMessage());
-        return OF_SYSTEM.stream().anyMatch(message::contains);
+        return SYSTEM_ERRORS.stream().anyMatch(message::contains);
     }
 }

@@ -42,7 +42,7 @@ public final class RocksJournal extends AsyncWriteJournal {
     /// gap if an earlier part failed and a later part succeeded.
     @Override
     public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> messages) {
-        List<Optional<Exception>> verdicts = new ArrayList<>();
+        List<Optional<Exception>> rejections = new ArrayList<>();
         List<CompletableFuture<Void>> writes = new ArrayList<>(1);
         Map<String, JournalStore.Append> appends = new LinkedHashMap<>();
         for (AtomicWrite message : messages) {
@@ -50,14 +50,14 @@ public final class RocksJournal extends AsyncWriteJournal {
                 List<Entry> entries = entriesOf(message);
                 JournalStore.Append append = appends.computeIfAbsent(message.persistenceId(), journal::append);
                 entries.forEach(entry -> entry.addTo(append));
-                verdicts.add(Optional.empty());
+                rejections.add(Optional.empty());
             } catch (Exception unserializable) {
-                verdicts.add(Optional.of(unserializable));
+                rejections.add(Optional.of(unserializable));
             }
         }
         appends.values().forEach(append -> writes.add(append.submit()));
-        boolean allWell = verdicts.stream().allMatch(Optional::isEmpty);
-        Iterable<Optional<Exception>> answer = allWell ? List.of() : verdicts;
+        boolean allAccepted = rejections.stream().allMatch(Optional::isEmpty);
+        Iterable<Optional<Exception>> answer = allAccepted ? List.of() : rejections;
         CompletableFuture<Void> all = writes.size() == 1
                 ? writes.getFirst()
                 : CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));

@@ -34,7 +34,7 @@ public final class Committer implements AutoCloseable {
 
     private final BatchWriter database;
     private final CommitterRules rules;
-    private final BlockingQueue<WriteRequest> waiting;
+    private final BlockingQueue<WriteRequest> queue;
     private final StorageCounters counters;
     /// The reason why requests are rejected: a failure, or that the committer is closed. Null while it runs.
     private final AtomicReference<@Nullable StorageFailure> ended = new AtomicReference<>();
@@ -51,7 +51,7 @@ public final class Committer implements AutoCloseable {
     public Committer(BatchWriter database, long chain, StorageCounters counters, CommitterRules rules) {
         this.database = database;
         this.rules = rules;
-        this.waiting = new ArrayBlockingQueue<>(rules.queueMax());
+        this.queue = new ArrayBlockingQueue<>(rules.queueMax());
         this.counters = counters;
         this.chain = chain;
         this.syncedChain = chain;
@@ -70,14 +70,14 @@ public final class Committer implements AutoCloseable {
     /// Queues a write. The future fails at once when the queue is full, or the committer has failed or is closed.
     public CompletableFuture<Void> submit(WriteRequest request) {
         StorageFailure reason = ended.get();
-        if (reason == null && !waiting.offer(request)) {
+        if (reason == null && !queue.offer(request)) {
             reason = new StorageFailure("too many writes are waiting for the disk");
         }
         if (reason != null) {
             request.done().completeExceptionally(reason);
         } else if (ended.get() != null) {
             // The committer ended while the request was being queued. The request would otherwise wait forever.
-            failAllWaiting();
+            failAllQueued();
         }
         return request.done();
     }
@@ -114,12 +114,12 @@ public final class Committer implements AutoCloseable {
     }
 
     private void take(List<WriteRequest> taken) throws InterruptedException {
-        WriteRequest next = waiting.take();
+        WriteRequest next = queue.take();
         int bytes = 0;
         while (next != null) {
             taken.add(next);
             bytes += next.operations() == null ? 0 : next.operations().size();
-            next = taken.size() < BATCH_REQUESTS_MAX && bytes < BATCH_BYTES_MAX ? waiting.poll() : null;
+            next = taken.size() < BATCH_REQUESTS_MAX && bytes < BATCH_BYTES_MAX ? queue.poll() : null;
         }
     }
 
@@ -177,7 +177,7 @@ public final class Committer implements AutoCloseable {
         return sync;
     }
 
-    private void writeChain(int start, ChainPlaces places) {
+    private void writeChain(int start, ChainOffsets places) {
         long number = chain + 1;
         for (int i = 0; i < places.size(); i++) {
             int place = start + places.at(i);
@@ -215,17 +215,17 @@ public final class Committer implements AutoCloseable {
         for (WriteRequest request : taken) {
             request.done().completeExceptionally(cause);
         }
-        failAllWaiting();
+        failAllQueued();
     }
 
     private void end(StorageFailure reason) {
         ended.compareAndSet(null, reason);
-        failAllWaiting();
+        failAllQueued();
     }
 
-    private void failAllWaiting() {
+    private void failAllQueued() {
         StorageFailure reason = ended.get();
-        for (WriteRequest request = waiting.poll(); request != null && reason != null; request = waiting.poll()) {
+        for (WriteRequest request = queue.poll(); request != null && reason != null; request = queue.poll()) {
             request.done().completeExceptionally(reason);
         }
     }
@@ -234,7 +234,7 @@ public final class Committer implements AutoCloseable {
     @Override
     public void close() {
         try {
-            while (ended.get() == null && !waiting.offer(close, 100, TimeUnit.MILLISECONDS)) {
+            while (ended.get() == null && !queue.offer(close, 100, TimeUnit.MILLISECONDS)) {
                 // The queue is full. Retry until the committer has taken a request or has ended.
             }
             thread.join();

@@ -71,13 +71,13 @@ public final class Database implements BatchWriter, AutoCloseable {
     private final WriteOptions synced = own(new WriteOptions().setSync(true));
     private final WriteOptions unsynced = own(new WriteOptions().setSync(false));
     private final ReadOptions checked = own(new ReadOptions().setVerifyChecksums(true));
-    private final ReadOptions passing =
+    private final ReadOptions uncached =
             own(new ReadOptions().setVerifyChecksums(true).setFillCache(false));
     /// Readers share this lock; closing the native database takes it exclusively.
-    private final ReadWriteLock use = new ReentrantReadWriteLock();
+    private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
     private boolean closed;
 
-    private Database(Path folder, StorageSettings settings, boolean readOnly) throws RocksDBException {
+    private Database(Path directory, StorageSettings settings, boolean readOnly) throws RocksDBException {
         this.objects = own(new ObjectCache(settings.objectCacheBytes()));
         long blockBytes = settings.cacheBytes() - settings.objectCacheBytes();
         Cache cache = own(new LRUCache(blockBytes, CACHE_SHARD_BITS, false, METADATA_CACHE_SHARE));
@@ -100,8 +100,8 @@ public final class Database implements BatchWriter, AutoCloseable {
         }
         try {
             this.rocks = readOnly
-                    ? RocksDB.openReadOnly(options, folder.toString(), descriptors, families)
-                    : RocksDB.open(options, folder.toString(), descriptors, families);
+                    ? RocksDB.openReadOnly(options, directory.toString(), descriptors, families)
+                    : RocksDB.open(options, directory.toString(), descriptors, families);
         } catch (RocksDBException failed) {
             freeOptions();
             throw failed;
@@ -119,7 +119,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     private ColumnFamilyOptions familyOptions(Family family, Cache cache, StorageSettings settings) {
         // Every write of a new key looks it up in these families, where it does not exist yet. Bloom filters answer
         // such lookups without reading the disk.
-        boolean points = family == Family.OBJECTS || family == Family.INDEX;
+        boolean hasPointLookups = family == Family.OBJECTS || family == Family.INDEX;
         BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setBlockSize(BLOCK_BYTES)
@@ -129,16 +129,16 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setMetadataBlockSize(METADATA_BLOCK_BYTES)
                 .setPinTopLevelIndexAndFilter(true)
                 .setFormatVersion(6);
-        if (points) {
+        if (hasPointLookups) {
             table.setFilterPolicy(own(new BloomFilter(FILTER_BITS))).setPartitionFilters(true);
         }
         ColumnFamilyOptions options = own(optionsFor(family));
-        if ((points || family == Family.DOTS) && settings.memtableBytes() >= 2 * MEMTABLE_BYTES) {
+        if ((hasPointLookups || family == Family.DOTS) && settings.memtableBytes() >= 2 * MEMTABLE_BYTES) {
             options.setArenaBlockSize(ARENA_BLOCK_BYTES);
         }
         return options.setTableFormatConfig(table)
-                .setMemtableWholeKeyFiltering(points)
-                .setMemtablePrefixBloomSizeRatio(points ? MEMTABLE_FILTER_SHARE : 0)
+                .setMemtableWholeKeyFiltering(hasPointLookups)
+                .setMemtablePrefixBloomSizeRatio(hasPointLookups ? MEMTABLE_FILTER_SHARE : 0)
                 .setWriteBufferSize(MEMTABLE_BYTES)
                 .setMaxBytesForLevelBase(LEVEL_BASE_BYTES)
                 .setLevelCompactionDynamicLevelBytes(true)
@@ -163,23 +163,23 @@ public final class Database implements BatchWriter, AutoCloseable {
         return closeable;
     }
 
-    /// Opens the database in `folder`, or creates it.
-    public static Database open(Path folder, StorageSettings settings) throws StorageFailure {
-        return open(folder, settings, false);
+    /// Opens the database in `directory`, or creates it.
+    public static Database open(Path directory, StorageSettings settings) throws StorageFailure {
+        return open(directory, settings, false);
     }
 
     /// Opens the database in the state to which recovery would bring it, without changing any file.
-    public static Database openReadOnly(Path folder, StorageSettings settings) throws StorageFailure {
-        return open(folder, settings, true);
+    public static Database openReadOnly(Path directory, StorageSettings settings) throws StorageFailure {
+        return open(directory, settings, true);
     }
 
-    private static Database open(Path folder, StorageSettings settings, boolean readOnly) throws StorageFailure {
+    private static Database open(Path directory, StorageSettings settings, boolean readOnly) throws StorageFailure {
         try {
-            LogAudit.requireWholeManifest(folder);
-            NativeLibrary.load(folder.toAbsolutePath().resolveSibling(""));
-            return new Database(folder, settings, readOnly);
+            LogAudit.requireIntactManifest(directory);
+            NativeLibrary.load(directory.toAbsolutePath().resolveSibling(""));
+            return new Database(directory, settings, readOnly);
         } catch (IOException | RocksDBException cause) {
-            throw new StorageFailure("the database in " + folder + " cannot be opened", cause);
+            throw new StorageFailure("the database in " + directory + " cannot be opened", cause);
         }
     }
 
@@ -198,7 +198,7 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     /// Returns the value of a row, or null if the row does not exist.
     public byte @Nullable [] get(Family family, byte[] key, Reading reading) throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         try {
             return family == Family.OBJECTS && reading == Reading.OFTEN
                     ? object(key)
@@ -225,7 +225,7 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     /// Removes an object from the cache, so that its next read goes to RocksDB.
     public void evictObject(byte[] key) throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         try {
             objects.evict(key);
         } finally {
@@ -235,27 +235,27 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     /// Returns an iterator over a snapshot of a family. The caller must close it.
     public Rows rows(Family family) throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         return new Rows(rocks.newIterator(handle(family), checked), held, List.of());
     }
 
     /// Like [#rows(Family)], with a choice of caching.
     public Rows rows(Family family, Reading reading) throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         return new Rows(rocks.newIterator(handle(family), optionsOf(reading)), held, List.of());
     }
 
     private ReadOptions optionsOf(Reading reading) {
         return switch (reading) {
             case OFTEN -> checked;
-            case ONCE -> passing;
+            case ONCE -> uncached;
         };
     }
 
     /// Like [#rows(Family)], but stops before the key `end`. The bound saves the iterator from skipping deleted rows
     /// after that key.
     public Rows rows(Family family, byte[] end) throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         Slice bound = new Slice(end);
         ReadOptions options = new ReadOptions().setVerifyChecksums(true).setIterateUpperBound(bound);
         return new Rows(rocks.newIterator(handle(family), options), held, List.of(options, bound));
@@ -263,7 +263,7 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     @Override
     public void write(byte[] batch, boolean sync) throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         try (WriteBatch rocksBatch = new WriteBatch(batch)) {
             List<WriteOperations.Row> changed = WriteOperations.rowsOf(batch, Family.OBJECTS);
             objects.beginWrite(changed);
@@ -278,7 +278,7 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     /// Syncs earlier writes that were not synced.
     public void syncLog() throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         try {
             rocks.syncWal();
         } catch (RocksDBException cause) {
@@ -291,7 +291,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     /// Runs one step of [Compactions], and returns whether there was one. If not, flushes the deletions in the
     /// memtables, so that the next call can compact them.
     public boolean reclaim(LongPredicate fits) throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
             for (ColumnFamilyHandle family : families) {
                 if (Compactions.step(rocks, family, fits)) {
@@ -314,7 +314,7 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     /// Reads every block of every file and verifies its checksum.
     public void verify() throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         try {
             rocks.verifyChecksum();
         } catch (RocksDBException cause) {
@@ -327,7 +327,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     /// Copies the current state of the database to `target`, which must not exist. Immutable files become hard links
     /// where the file system supports them.
     public void checkpoint(Path target) throws StorageFailure {
-        Lock held = enter();
+        Lock held = lockOpen();
         try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
             checkpoint.createCheckpoint(target.toString());
         } catch (RocksDBException cause) {
@@ -340,7 +340,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     /// Returns the estimated size of a family's files and memtables, or 0 if the database is closed.
     public long bytes(Family family) {
         try {
-            Lock held = enter();
+            Lock held = lockOpen();
             try {
                 return rocks.getLongProperty(handle(family), "rocksdb.live-sst-files-size")
                         + rocks.getLongProperty(handle(family), "rocksdb.cur-size-all-mem-tables");
@@ -353,8 +353,8 @@ public final class Database implements BatchWriter, AutoCloseable {
     }
 
     /// Acquires and returns the read lock. The database stays open until the caller releases the lock.
-    private Lock enter() throws StorageFailure {
-        Lock held = use.readLock();
+    private Lock lockOpen() throws StorageFailure {
+        Lock held = closeLock.readLock();
         held.lock();
         if (closed) {
             held.unlock();
@@ -369,14 +369,14 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     @Override
     public void close() {
-        use.writeLock().lock();
+        closeLock.writeLock().lock();
         try {
             if (!closed) {
                 closed = true;
                 free();
             }
         } finally {
-            use.writeLock().unlock();
+            closeLock.writeLock().unlock();
         }
     }
 

@@ -19,11 +19,11 @@ public final class JournalRows {
     private JournalRows() {}
 
     /// Appends a put of one event and notes where the committer must write the chain number.
-    public static void put(WriteOperations operations, ChainPlaces places, Event event) {
+    public static void put(WriteOperations operations, ChainOffsets offsets, Event event) {
         byte[] content = event.content();
         operations.beginPut(
                 Family.JOURNAL, Keys.event(event.persistenceId(), event.sequence()), HEADER_BYTES + content.length);
-        places.add(operations.size() + CHAIN_OFFSET);
+        offsets.add(operations.size() + CHAIN_OFFSET);
         CRC32C checksum = new CRC32C();
         checksum.update(event.kind());
         checksum.update(content, 0, content.length);

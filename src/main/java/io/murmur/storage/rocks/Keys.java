@@ -29,7 +29,7 @@ public final class Keys {
     }
 
     /// Returns the first key after the event `sequence`, for use as the exclusive end of a range.
-    public static byte[] behindEvent(String persistenceId, long sequence) {
+    public static byte[] afterEvent(String persistenceId, long sequence) {
         return journal(persistenceId, EVENT).i64(sequence + 1).toByteArray();
     }
 

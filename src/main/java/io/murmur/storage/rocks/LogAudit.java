@@ -53,16 +53,16 @@ public final class LogAudit {
     /// @param syncedChain chain number of the last write that was on the disk
     public record Hole(long recovered, long syncedChain) {}
 
-    /// Returns the synced writes that recovery of the database in `folder` would drop, or null if there are none.
+    /// Returns the synced writes that recovery of the database in `directory` would drop, or null if there are none.
     ///
     /// Opens RocksDB only if the log looks damaged. It is opened read-only, because a real recovery would destroy the
     /// evidence.
-    public static @Nullable Hole holeIn(Path folder, StorageSettings settings) throws IOException {
-        Findings findings = of(folder);
+    public static @Nullable Hole holeIn(Path directory, StorageSettings settings) throws IOException {
+        Findings findings = of(directory);
         if (!findings.suspicious()) {
             return null;
         }
-        try (Database preview = Database.openReadOnly(folder, settings)) {
+        try (Database preview = Database.openReadOnly(directory, settings)) {
             byte[] row = preview.get(Family.META, Keys.chain());
             long recovered = row == null ? 0 : new BytesReader(row).i64();
             return recovered < findings.syncedChain() ? new Hole(recovered, findings.syncedChain()) : null;
@@ -73,14 +73,14 @@ public final class LogAudit {
     /// whose type was corrupted into a type of reused logs.
     ///
     /// @throws StorageFailure if the manifest is damaged
-    static void requireWholeManifest(Path folder) throws IOException {
-        Path current = folder.resolve("CURRENT");
+    static void requireIntactManifest(Path directory) throws IOException {
+        Path current = directory.resolve("CURRENT");
         if (!Files.exists(current)) {
             return;
         }
         // ISO 8859-1 can decode any bytes, including damaged ones.
         String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
-        if (!name.matches("MANIFEST-\\d+") || !Files.exists(folder.resolve(name)) || isDamaged(folder.resolve(name))) {
+        if (!name.matches("MANIFEST-\\d+") || !Files.exists(directory.resolve(name)) || isDamaged(directory.resolve(name))) {
             throw new StorageFailure("its list of files, the manifest, is damaged");
         }
     }
@@ -96,18 +96,18 @@ public final class LogAudit {
         }
     }
 
-    /// Reads all log files of the database in `folder`, without changing anything.
-    public static Findings of(Path folder) throws IOException {
+    /// Reads all log files of the database in `directory`, without changing anything.
+    public static Findings of(Path directory) throws IOException {
         LogAudit audit = new LogAudit();
-        for (Path file : logsIn(folder)) {
+        for (Path file : logsIn(directory)) {
             audit.read(file);
         }
         return new Findings(audit.synced, audit.suspicious);
     }
 
-    public static List<Path> logsIn(Path folder) throws IOException {
+    public static List<Path> logsIn(Path directory) throws IOException {
         List<Path> logs = new ArrayList<>();
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             files.filter(file -> file.getFileName().toString().endsWith(".log")).forEach(logs::add);
         }
         logs.sort((left, right) -> Long.compare(numberOf(left), numberOf(right)));
@@ -127,13 +127,13 @@ public final class LogAudit {
                 byte[] tail = reader.tail();
                 if (endsWithChain(tail)) {
                     BytesReader in = new BytesReader(tail, CHAIN_PUT.length, 2 * Long.BYTES);
-                    witness(in.i64(), in.i64());
+                    observe(in.i64(), in.i64());
                 }
             }
         }
     }
 
-    private void witness(long chain, long syncedChain) {
+    private void observe(long chain, long syncedChain) {
         suspicious |= last != NONE && chain > last + 1;
         last = Math.max(last, chain);
         synced = Math.max(synced, syncedChain);

@@ -94,7 +94,7 @@ public final class LogReader {
         int header = recyclable ? RECYCLABLE_HEADER : LEGACY_HEADER;
         int start = position + header;
         int end = start + (view.getShort(position + 4) & 0xFFFF);
-        if (type == 0 || type > TYPE_LAST_RECYCLABLE || end > size || !isWhole(end)) {
+        if (type == 0 || type > TYPE_LAST_RECYCLABLE || end > size || !hasValidChecksum(end)) {
             oddType |= !pendingDamage && type > TYPE_LAST_LEGACY;
             pendingDamage = true;
             inRecord = false;
@@ -111,7 +111,7 @@ public final class LogReader {
         return append(recyclable ? type - TYPE_LAST_LEGACY : type, start, end);
     }
 
-    private boolean isWhole(int end) {
+    private boolean hasValidChecksum(int end) {
         checksum.reset();
         checksum.update(block, position + 6, end - position - 6);
         return masked((int) checksum.getValue()) == view.getInt(position);

@@ -21,17 +21,17 @@ public final class NativeLibrary {
 
     /// Loads the library, unless it is already loaded.
     ///
-    /// @param spare the directory to unpack it into if the temporary directory is full, read-only or mounted with
+    /// @param fallback the directory to unpack it into if the temporary directory is full, read-only or mounted with
     ///     `noexec`
     /// @throws IOException if neither directory works
-    public static void load(Path spare) throws IOException {
+    public static void load(Path fallback) throws IOException {
         synchronized (LOADED) {
             if (!LOADED.get()) {
                 Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
                 try {
                     loadFrom(temporary);
                 } catch (IOException | UnsatisfiedLinkError refused) {
-                    loadFromSpare(spare, temporary, refused);
+                    loadFromFallback(fallback, temporary, refused);
                 }
                 // The library is already loaded, so this call only completes RocksDB's initialization.
                 RocksDB.loadLibrary();
@@ -40,13 +40,13 @@ public final class NativeLibrary {
         }
     }
 
-    private static void loadFromSpare(Path spare, Path temporary, Throwable refused) throws IOException {
+    private static void loadFromFallback(Path fallback, Path temporary, Throwable refused) throws IOException {
         try {
-            loadFrom(spare);
+            loadFrom(fallback);
         } catch (IOException | UnsatisfiedLinkError refusedToo) {
             throw new IOException(
                     "RocksDB's native code can be loaded neither from " + temporary + " (" + refused.getMessage()
-                            + ") nor from " + spare + " (" + refusedToo.getMessage() + "); start with"
+                            + ") nor from " + fallback + " (" + refusedToo.getMessage() + "); start with"
                             + " MURMUR_JVM_OPTS=-Djava.io.tmpdir=DIR,"
                             + " a directory that may be written"
                             + " to and is not mounted noexec",
@@ -54,8 +54,8 @@ public final class NativeLibrary {
         }
     }
 
-    private static void loadFrom(Path folder) throws IOException {
-        Path unpacked = Files.createTempDirectory(folder, "murmur-native");
+    private static void loadFrom(Path directory) throws IOException {
+        Path unpacked = Files.createTempDirectory(directory, "murmur-native");
         try {
             NativeLibraryLoader.getInstance().loadLibrary(unpacked.toString());
         } finally {
@@ -63,14 +63,14 @@ public final class NativeLibrary {
         }
     }
 
-    private static void delete(Path folder) throws IOException {
+    private static void delete(Path directory) throws IOException {
         List<Path> files;
-        try (Stream<Path> listed = Files.list(folder)) {
+        try (Stream<Path> listed = Files.list(directory)) {
             files = listed.toList();
         }
         for (Path file : files) {
             Files.delete(file);
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 }

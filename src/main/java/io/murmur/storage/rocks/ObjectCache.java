@@ -70,12 +70,12 @@ final class ObjectCache implements AutoCloseable {
     /// Returns the version of the key's bucket. Call this before reading the database, and pass the result to
     /// [#offer].
     synchronized long version(byte[] key) {
-        return versions[numberOf(key)];
+        return versions[bucketIndexOf(key)];
     }
 
     /// Adds a row that was read from the database, unless a write may have changed it since `readVersion`.
     synchronized void offer(byte[] key, byte[] value, long readVersion) {
-        int number = numberOf(key);
+        int number = bucketIndexOf(key);
         if (writes[number] == 0 && versions[number] == readVersion) {
             replace(key, ByteSlice.ofOwned(value));
         }
@@ -103,13 +103,13 @@ final class ObjectCache implements AutoCloseable {
         replace(key, null);
     }
 
-    private void countWrite(WriteOperations.Row row, int more) {
-        int number = numberOf(row.key().bytes());
-        writes[number] += more;
+    private void countWrite(WriteOperations.Row row, int delta) {
+        int number = bucketIndexOf(row.key().bytes());
+        writes[number] += delta;
         versions[number]++;
     }
 
-    private int numberOf(byte[] key) {
+    private int bucketIndexOf(byte[] key) {
         return bucketOf(hashOf(key)) / BUCKET_BYTES;
     }
 

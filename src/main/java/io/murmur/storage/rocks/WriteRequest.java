@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
 /// @param done completed on the committer's thread
 public record WriteRequest(
         @Nullable WriteOperations operations,
-        ChainPlaces records,
+        ChainOffsets records,
         boolean sync,
         LongConsumer begun,
         CompletableFuture<Void> done) {
 
-    public static WriteRequest of(WriteOperations operations, ChainPlaces records, boolean sync) {
+    public static WriteRequest of(WriteOperations operations, ChainOffsets records, boolean sync) {
         return new WriteRequest(operations, records, sync, _ -> {}, new CompletableFuture<>());
     }
 
     public static WriteRequest barrier() {
-        return new WriteRequest(null, ChainPlaces.NONE, false, _ -> {}, new CompletableFuture<>());
+        return new WriteRequest(null, ChainOffsets.NONE, false, _ -> {}, new CompletableFuture<>());
     }
 
     /// Returns this request with a callback that runs when the write begins. The callback must neither block nor
     /// throw.
-    public WriteRequest whenBegun(LongConsumer told) {
-        return new WriteRequest(operations, records, sync, told, done);
+    public WriteRequest whenBegun(LongConsumer callback) {
+        return new WriteRequest(operations, records, sync, callback, done);
     }
 }

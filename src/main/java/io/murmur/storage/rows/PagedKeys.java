@@ -19,7 +19,7 @@ final class PagedKeys {
     private final RocksDB rocks;
     private volatile AtomicLongArray bits = new AtomicLongArray(0);
     /// The number of keys that may still be added before the filter is rebuilt.
-    private long room;
+    private long additionsLeft;
 
     PagedKeys(RocksDB rocks) {
         this.rocks = rocks;
@@ -28,19 +28,19 @@ final class PagedKeys {
 
     private void build() {
         AtomicLongArray fresh = new AtomicLongArray(BITS / Long.SIZE);
-        room = ADDED_MAX;
+        additionsLeft = ADDED_MAX;
         try (RowCursor keys = new RowCursor(rocks, RowKeys.ALL_PAGED)) {
             for (; keys.hasEntry(); keys.next()) {
-                set(fresh, RowKeys.hashInPaged(keys.place()));
-                room++;
+                set(fresh, RowKeys.hashInPaged(keys.storageKey()));
+                additionsLeft++;
             }
         }
         bits = fresh;
     }
 
     /// Rebuilds the filter if many keys were added. Call this only when RocksDB has the entries of all added keys.
-    void buildIfWorn() {
-        if (room < 0) {
+    void rebuildIfDue() {
+        if (additionsLeft < 0) {
             build();
         }
     }
@@ -48,7 +48,7 @@ final class PagedKeys {
     void add(Key key) {
         if (!mayContain(key)) {
             set(bits, key.hash());
-            room--;
+            additionsLeft--;
         }
     }
 

@@ -66,7 +66,7 @@ public final class RocksRows implements StoredRows {
     private static final int KEPT_BATCH_BYTES = 4 << 20;
     private static final byte[] NOTHING = {};
     /// The maximum number of expiry entries that one search examines.
-    private static final int EXPIRY_LOOKS_MAX = 4_000;
+    private static final int EXPIRY_ENTRIES_MAX = 4_000;
     /// If a search finds this number of past expiry times, the next search follows soon. The rows of the keys that
     /// were just deleted are then still in memory.
     private static final int MANY_EXPIRED = 50;
@@ -79,7 +79,7 @@ public final class RocksRows implements StoredRows {
 
     private final List<AbstractImmutableNativeReference> owned = new ArrayList<>();
     /// Held while writing or closing.
-    private final Lock use = new ReentrantLock();
+    private final Lock writeLock = new ReentrantLock();
     /// Held shared while reading in the background, and exclusively while closing.
     private final ReadWriteLock loading = new ReentrantReadWriteLock();
     private boolean isClosed;
@@ -103,14 +103,14 @@ public final class RocksRows implements StoredRows {
     private final ReadOptions reading;
     private final ReadOptions cached;
 
-    /// Opens the rows in `folder`, and creates the directory if needed.
+    /// Opens the rows in `directory`, and creates the directory if needed.
     ///
     /// @param cacheBytes the size of the block cache
     /// @param bufferBytes the size of the write buffer, which holds the writes since the last flush
-    public RocksRows(Path folder, long cacheBytes, long bufferBytes) throws IOException {
+    public RocksRows(Path directory, long cacheBytes, long bufferBytes) throws IOException {
         this.bufferBytes = bufferBytes;
-        Files.createDirectories(folder);
-        NativeLibrary.load(folder);
+        Files.createDirectories(directory);
+        NativeLibrary.load(directory);
         synced = own(new WriteOptions().setSync(true));
         unlogged = own(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
         // By default a flush waits for lagging compactions, while changed rows pile up in the heap. With write stalls
@@ -133,12 +133,12 @@ public final class RocksRows implements StoredRows {
                         .setBlockCache(own(new LRUCache(cacheBytes)))
                         .setFilterPolicy(own(new BloomFilter(FILTER_BITS)))));
         try {
-            rocks = own(RocksDB.open(options, folder.toString()));
-            usedDatabases = RowMigration.run(rocks, Files.getFileStore(folder).getUsableSpace());
+            rocks = own(RocksDB.open(options, directory.toString()));
+            usedDatabases = RowMigration.run(rocks, Files.getFileStore(directory).getUsableSpace());
             paged = new PagedKeys(rocks);
         } catch (RocksDBException | IOException | UncheckedIOException failed) {
             owned.reversed().forEach(AbstractImmutableNativeReference::close);
-            throw new IOException("the rows in " + folder + " cannot be opened: " + failed.getMessage(), failed);
+            throw new IOException("the rows in " + directory + " cannot be opened: " + failed.getMessage(), failed);
         }
         checkpoint = new WriteBatch();
     }
@@ -150,13 +150,13 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public void write(List<Changes> changes, long record) throws IOException {
-        use.lock();
+        writeLock.lock();
         try {
             if (!isClosed) {
                 writeBatch(changes, record);
             }
         } finally {
-            use.unlock();
+            writeLock.unlock();
         }
     }
 
@@ -176,7 +176,7 @@ public final class RocksRows implements StoredRows {
             unflushedBytes = before + checkpoint.getDataSize();
             rocks.write(unlogged, checkpoint);
             writes.incrementAndGet();
-            paged.buildIfWorn();
+            paged.rebuildIfDue();
         } catch (RocksDBException | UncheckedIOException failed) {
             throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
         } finally {
@@ -206,7 +206,7 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public void reset(SortedMap<GroupId, @Nullable State> blank, long firstRecord) throws IOException {
-        use.lock();
+        writeLock.lock();
         try (WriteBatch batch = new WriteBatch()) {
             for (var one : blank.entrySet()) {
                 GroupId group = one.getKey();
@@ -230,7 +230,7 @@ public final class RocksRows implements StoredRows {
         } catch (RocksDBException failed) {
             throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
         } finally {
-            use.unlock();
+            writeLock.unlock();
         }
     }
 
@@ -265,7 +265,7 @@ public final class RocksRows implements StoredRows {
             for (; rows.hasEntry(); rows.next()) {
                 bytes += rows.valueLength(none);
                 if (keys + 1 == limit || (keys > 0 && bytes > bytesMax)) {
-                    return Math.round(keys / ((RowKeys.orderIn(rows.place()) >>> 1) * 0x1p-63));
+                    return Math.round(keys / ((RowKeys.orderIn(rows.storageKey()) >>> 1) * 0x1p-63));
                 }
                 keys++;
             }
@@ -329,18 +329,18 @@ public final class RocksRows implements StoredRows {
     /// synced.
     @Override
     public boolean isFlushing() throws IOException {
-        use.lock();
+        writeLock.lock();
         try {
             return isClosed || rocks.getLongProperty("rocksdb.num-immutable-mem-table") > 0;
         } catch (RocksDBException failed) {
             throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
         } finally {
-            use.unlock();
+            writeLock.unlock();
         }
     }
 
     private void flush(FlushOptions options) throws IOException {
-        use.lock();
+        writeLock.lock();
         try {
             if (!isClosed) {
                 rocks.flush(options);
@@ -350,7 +350,7 @@ public final class RocksRows implements StoredRows {
         } catch (RocksDBException failed) {
             throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
         } finally {
-            use.unlock();
+            writeLock.unlock();
         }
     }
 
@@ -365,12 +365,12 @@ public final class RocksRows implements StoredRows {
         } else if (paged.mayContain(key)) {
             checkpoint.delete(RowKeys.paged(group.number(), key));
         }
-        byte[] place = RowKeys.row(group.number(), key);
+        byte[] storageKey = RowKeys.row(group.number(), key);
         if (row == null) {
             long before = unflushedDeletions;
             // Deletions of transaction rows do not count, because these rows reuse the same few keys.
             unflushedDeletions = before + (key.isIn(HiddenKeys.OF_TRANSACTIONS) ? 0 : 1);
-            checkpoint.delete(place);
+            checkpoint.delete(storageKey);
             return;
         }
         int used = usedDatabases;
@@ -378,7 +378,7 @@ public final class RocksRows implements StoredRows {
             usedDatabases = used | (1 << key.database());
         }
         row.item().writeTo(value.varint(row.index()));
-        checkpoint.put(place, value.toByteArray());
+        checkpoint.put(storageKey, value.toByteArray());
         if (row.item().dueAt() != Item.NEVER) {
             byte[] expiry =
                     RowKeys.of(group.number(), RowKeys.EXPIRY, row.item().dueAt(), key.bytes());
@@ -432,7 +432,7 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public void belongTo(long incarnation) throws IOException {
+    public void setIncarnation(long incarnation) throws IOException {
         put(RowKeys.INCARNATION, incarnation);
     }
 
@@ -443,13 +443,13 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public void followRecords(long earlier) throws IOException {
+    public void setEarlierRecords(long earlier) throws IOException {
         put(RowKeys.EARLIER_RECORDS, earlier);
     }
 
-    private void put(byte[] place, long number) throws IOException {
+    private void put(byte[] storageKey, long number) throws IOException {
         try {
-            rocks.put(synced, place, new BytesWriter(8).i64(number).toByteArray());
+            rocks.put(synced, storageKey, new BytesWriter(8).i64(number).toByteArray());
         } catch (RocksDBException failed) {
             throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
         }
@@ -523,9 +523,9 @@ public final class RocksRows implements StoredRows {
         return new UncheckedIOException(new IOException("a row cannot be read: " + failed.getMessage(), failed));
     }
 
-    private byte @Nullable [] get(byte[] place) {
+    private byte @Nullable [] get(byte[] storageKey) {
         try {
-            return rocks.get(reading, place);
+            return rocks.get(reading, storageKey);
         } catch (RocksDBException failed) {
             throw unreadable(failed);
         }
@@ -578,13 +578,13 @@ public final class RocksRows implements StoredRows {
         List<RowCursor> cursors = new ArrayList<>();
         try {
             databasesIn(page.databases())
-                    .forEach(database -> cursors.add(behind(group, database, page.key(), snapshot)));
+                    .forEach(database -> cursors.add(cursorAfter(group, database, page.key(), snapshot)));
             List<KeyedRow> found = new ArrayList<>();
             int bytes = 0;
             for (RowCursor first = firstOf(cursors); first != null; first = firstOf(cursors)) {
                 byte[] value = first.value();
                 bytes += value.length;
-                found.add(new KeyedRow(RowKeys.keyIn(first.place()), rowOf(value)));
+                found.add(new KeyedRow(RowKeys.keyIn(first.storageKey()), rowOf(value)));
                 if (found.size() == page.limit() || bytes >= Rows.PAGE_BYTES) {
                     break;
                 }
@@ -597,7 +597,7 @@ public final class RocksRows implements StoredRows {
     }
 
     /// Returns a cursor over the rows of a database that sort after `key`. The key may belong to another database.
-    private RowCursor behind(GroupId group, int database, @Nullable Key key, @Nullable Snapshot snapshot) {
+    private RowCursor cursorAfter(GroupId group, int database, @Nullable Key key, @Nullable Snapshot snapshot) {
         int kind = RowKeys.kindOf(database);
         return new RowCursor(
                 rocks,
@@ -617,7 +617,7 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public Ended endedBy(GroupId group, ExpiryMark from, long wallMillis, int limit, EndJudge judge) {
+    public ExpiredKeys expiredBy(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge) {
         byte[] start = RowKeys.of(
                 group.number(),
                 RowKeys.EXPIRY,
@@ -625,20 +625,20 @@ public final class RocksRows implements StoredRows {
                 from.key().bytes());
         List<Key> found = new ArrayList<>();
         ExpiryMark next = ExpiryMark.NEVER;
-        int looks = 0;
+        int examined = 0;
         try (RowCursor times = new RowCursor(rocks, start);
                 WriteBatch gone = new WriteBatch()) {
             for (; times.hasEntry(); times.next()) {
-                long millis = RowKeys.orderIn(times.place());
-                Key key = RowKeys.keyIn(times.place());
-                boolean stops = millis > wallMillis || found.size() >= limit || ++looks > EXPIRY_LOOKS_MAX;
-                End meaning = stops ? End.CHANGING : judge.judge(key, millis);
+                long millis = RowKeys.orderIn(times.storageKey());
+                Key key = RowKeys.keyIn(times.storageKey());
+                boolean stops = millis > wallMillis || found.size() >= limit || ++examined > EXPIRY_ENTRIES_MAX;
+                ExpiryStatus meaning = stops ? ExpiryStatus.CHANGING : judge.judge(key, millis);
                 switch (meaning) {
                     case DUE -> found.add(key);
-                    case GONE -> gone.delete(times.place());
+                    case GONE -> gone.delete(times.storageKey());
                     case CHANGING -> {}
                 }
-                if (meaning != End.GONE && next.equals(ExpiryMark.NEVER)) {
+                if (meaning != ExpiryStatus.GONE && next.equals(ExpiryMark.NEVER)) {
                     next = new ExpiryMark(millis, Value.ofOwned(key.bytes()));
                 }
                 if (stops) {
@@ -652,13 +652,13 @@ public final class RocksRows implements StoredRows {
         } catch (RocksDBException failed) {
             throw new UncheckedIOException(new IOException("rows cannot be written: " + failed.getMessage(), failed));
         }
-        return new Ended(found, next, looks >= MANY_EXPIRED);
+        return new ExpiredKeys(found, next, examined >= MANY_EXPIRED);
     }
 
     /// Waits for a running write, and closes the database. Afterwards, only reads through [#whileOpen] are allowed.
     @Override
     public void close() {
-        use.lock();
+        writeLock.lock();
         loading.writeLock().lock();
         try {
             isClosed = true;
@@ -668,7 +668,7 @@ public final class RocksRows implements StoredRows {
             owned.reversed().forEach(AbstractImmutableNativeReference::close);
         } finally {
             loading.writeLock().unlock();
-            use.unlock();
+            writeLock.unlock();
         }
     }
 }

@@ -22,7 +22,7 @@ final class RowCursor implements AutoCloseable {
     private final RocksIterator entries;
 
     /// The key of the current entry, or null after the last entry.
-    private byte @Nullable [] place;
+    private byte @Nullable [] storageKey;
 
     /// @param from the key to start at, which begins with the prefix
     RowCursor(RocksDB rocks, byte[] from) {
@@ -31,18 +31,18 @@ final class RowCursor implements AutoCloseable {
 
     /// @param snapshot the snapshot to read, or null for the current entries
     RowCursor(RocksDB rocks, byte[] from, @Nullable Snapshot snapshot) {
-        bound = new Slice(RowKeys.behind(from));
+        bound = new Slice(RowKeys.upperBound(from));
         options = new ReadOptions().setIterateUpperBound(bound).setSnapshot(snapshot);
         entries = rocks.newIterator(options);
         entries.seek(from);
-        place = entries.isValid() ? entries.key() : null;
+        storageKey = entries.isValid() ? entries.key() : null;
     }
 
     /// Returns whether the cursor is at an entry.
     ///
     /// @throws UncheckedIOException if the entry could not be read
     boolean hasEntry() {
-        if (place != null) {
+        if (storageKey != null) {
             return true;
         }
         try {
@@ -53,8 +53,8 @@ final class RowCursor implements AutoCloseable {
         }
     }
 
-    byte[] place() {
-        return Objects.requireNonNull(place);
+    byte[] storageKey() {
+        return Objects.requireNonNull(storageKey);
     }
 
     byte[] value() {
@@ -63,20 +63,20 @@ final class RowCursor implements AutoCloseable {
 
     /// Returns the length of the value without copying it.
     ///
-    /// @param none a direct buffer with a capacity of 0
-    int valueLength(ByteBuffer none) {
-        return entries.value(none);
+    /// @param empty a direct buffer with a capacity of 0
+    int valueLength(ByteBuffer empty) {
+        return entries.value(empty);
     }
 
     void next() {
         entries.next();
-        place = entries.isValid() ? entries.key() : null;
+        storageKey = entries.isValid() ? entries.key() : null;
     }
 
     /// Returns whether the current key sorts before that of `other`, ignoring their prefixes.
     boolean isBefore(RowCursor other) {
-        byte[] own = place();
-        byte[] others = other.place();
+        byte[] own = storageKey();
+        byte[] others = other.storageKey();
         int from = RowKeys.PREFIX_BYTES;
         return Arrays.compareUnsigned(own, from, own.length, others, from, others.length) < 0;
     }

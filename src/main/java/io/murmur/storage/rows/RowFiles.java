@@ -49,10 +49,10 @@ public final class RowFiles {
 
     /// Verifies every block of the rows in a data directory that is not in use. Changes nothing.
     public static void verify(Path dataDirectory) throws StorageFailure {
-        Path folder = dataDirectory.resolve(PARTITIONS).resolve(ROWS);
-        if (Files.exists(folder)) {
+        Path directory = dataDirectory.resolve(PARTITIONS).resolve(ROWS);
+        if (Files.exists(directory)) {
             try (Options options = new Options().setMaxOpenFiles(OPEN_FILES_MAX);
-                    RocksDB rocks = RocksDB.openReadOnly(options, folder.toString())) {
+                    RocksDB rocks = RocksDB.openReadOnly(options, directory.toString())) {
                 rocks.verifyChecksum();
             } catch (RocksDBException failed) {
                 throw new StorageFailure("the rows of raft namespaces cannot be read", failed);
@@ -63,11 +63,11 @@ public final class RowFiles {
     /// Fails if the rows of a data directory need a migration and the disk has too little space for it. Changes
     /// nothing.
     public static void requireRoomToMigrate(Path dataDirectory) throws IOException {
-        Path folder = dataDirectory.resolve(PARTITIONS).resolve(ROWS);
-        if (Files.exists(folder)) {
+        Path directory = dataDirectory.resolve(PARTITIONS).resolve(ROWS);
+        if (Files.exists(directory)) {
             try (Options options = new Options().setMaxOpenFiles(OPEN_FILES_MAX);
-                    RocksDB rocks = RocksDB.openReadOnly(options, folder.toString())) {
-                RowMigration.requireRoom(rocks, Files.getFileStore(folder).getUsableSpace());
+                    RocksDB rocks = RocksDB.openReadOnly(options, directory.toString())) {
+                RowMigration.requireRoom(rocks, Files.getFileStore(directory).getUsableSpace());
             } catch (RocksDBException unreadable) {
                 // The shard reports or replaces damaged rows when it opens them.
             }
@@ -82,15 +82,15 @@ public final class RowFiles {
     }
 
     /// Returns the path to which [#setAside] moves a directory.
-    public static Path asideOf(Path folder) {
-        return folder.resolveSibling(folder.getFileName() + DAMAGED);
+    public static Path asideOf(Path directory) {
+        return directory.resolveSibling(directory.getFileName() + DAMAGED);
     }
 
     /// Renames a damaged directory durably. Its files must be closed.
-    public static void setAside(Path folder) throws IOException {
-        Files.move(folder, asideOf(folder));
+    public static void setAside(Path directory) throws IOException {
+        Files.move(directory, asideOf(directory));
         try (FileChannel parent =
-                FileChannel.open(folder.toAbsolutePath().resolveSibling(""), StandardOpenOption.READ)) {
+                FileChannel.open(directory.toAbsolutePath().resolveSibling(""), StandardOpenOption.READ)) {
             parent.force(true);
         }
     }

@@ -18,21 +18,21 @@ final class RowKeys {
     static final int PREFIX_BYTES = 5;
 
     private static final int DATABASE = 16;
-    private static final int OF_SHARD = -1;
+    private static final int SHARD_GROUP = -1;
     private static final int PAGED = 4;
 
-    static final byte[] KNOWN_RECORD = prefix(OF_SHARD, 0);
-    static final byte[] STARTS = prefix(OF_SHARD, 1);
+    static final byte[] KNOWN_RECORD = prefix(SHARD_GROUP, 0);
+    static final byte[] STARTS = prefix(SHARD_GROUP, 1);
     /// The key under which format 1 stores the incarnation. Releases that know only format 1 refuse rows that lack
     /// this key.
-    static final byte[] INCARNATION_OF_FORMAT_1 = prefix(OF_SHARD, 2);
+    static final byte[] INCARNATION_OF_FORMAT_1 = prefix(SHARD_GROUP, 2);
 
-    static final byte[] EARLIER_RECORDS = prefix(OF_SHARD, 3);
+    static final byte[] EARLIER_RECORDS = prefix(SHARD_GROUP, 3);
     /// The key of the bit set of databases that have ever had a row. Format 1 lacks this key.
-    static final byte[] DATABASES = prefix(OF_SHARD, 5);
+    static final byte[] DATABASES = prefix(SHARD_GROUP, 5);
 
-    static final byte[] INCARNATION = prefix(OF_SHARD, 6);
-    static final byte[] ALL_PAGED = prefix(OF_SHARD, PAGED);
+    static final byte[] INCARNATION = prefix(SHARD_GROUP, 6);
+    static final byte[] ALL_PAGED = prefix(SHARD_GROUP, PAGED);
 
     private RowKeys() {}
 
@@ -41,7 +41,7 @@ final class RowKeys {
     }
 
     /// Returns the first key after all keys with this prefix.
-    static byte[] behind(byte[] prefix) {
+    static byte[] upperBound(byte[] prefix) {
         return prefix(groupIn(prefix), kindIn(prefix) + 1);
     }
 
@@ -79,28 +79,28 @@ final class RowKeys {
                 .toByteArray();
     }
 
-    static long hashInPaged(byte[] place) {
-        return ByteBuffer.wrap(place).getLong(PREFIX_BYTES + Integer.BYTES);
+    static long hashInPaged(byte[] storageKey) {
+        return ByteBuffer.wrap(storageKey).getLong(PREFIX_BYTES + Integer.BYTES);
     }
 
-    static int groupIn(byte[] place) {
-        return ByteBuffer.wrap(place).getInt();
+    static int groupIn(byte[] storageKey) {
+        return ByteBuffer.wrap(storageKey).getInt();
     }
 
-    static int kindIn(byte[] place) {
-        return place[Integer.BYTES] & 0xFF;
+    static int kindIn(byte[] storageKey) {
+        return storageKey[Integer.BYTES] & 0xFF;
     }
 
-    static boolean isRow(byte[] place) {
-        return groupIn(place) != OF_SHARD && (kindIn(place) == ROW || kindIn(place) > DATABASE);
+    static boolean isRow(byte[] storageKey) {
+        return groupIn(storageKey) != SHARD_GROUP && (kindIn(storageKey) == ROW || kindIn(storageKey) > DATABASE);
     }
 
     /// Returns the hash or the expiry time in a key.
-    static long orderIn(byte[] place) {
-        return ByteBuffer.wrap(place).getLong(PREFIX_BYTES);
+    static long orderIn(byte[] storageKey) {
+        return ByteBuffer.wrap(storageKey).getLong(PREFIX_BYTES);
     }
 
-    static Key keyIn(byte[] place) {
-        return Key.ofOwned(Arrays.copyOfRange(place, PREFIX_BYTES + Long.BYTES, place.length));
+    static Key keyIn(byte[] storageKey) {
+        return Key.ofOwned(Arrays.copyOfRange(storageKey, PREFIX_BYTES + Long.BYTES, storageKey.length));
     }
 }

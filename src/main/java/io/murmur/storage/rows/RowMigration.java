@@ -60,16 +60,16 @@ final class RowMigration {
         long bytes = 0;
         try (RocksIterator entries = rocks.newIterator()) {
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
-                byte[] place = entries.key();
-                bytes += RowKeys.isRow(place) && isMisplaced(place) ? 2L * place.length + entries.value().length : 0;
+                byte[] storageKey = entries.key();
+                bytes += RowKeys.isRow(storageKey) && isMisplaced(storageKey) ? 2L * storageKey.length + entries.value().length : 0;
             }
             entries.status();
         }
         return bytes;
     }
 
-    private static boolean isMisplaced(byte[] place) {
-        return RowKeys.kindIn(place) != RowKeys.kindOf(RowKeys.keyIn(place).database());
+    private static boolean isMisplaced(byte[] storageKey) {
+        return RowKeys.kindIn(storageKey) != RowKeys.kindOf(RowKeys.keyIn(storageKey).database());
     }
 
     private static void moveIncarnation(RocksDB rocks, WriteOptions synced) throws RocksDBException {
@@ -91,9 +91,9 @@ final class RowMigration {
                 RocksIterator entries = rocks.newIterator()) {
             entries.seekToFirst();
             while (entries.isValid()) {
-                byte[] place = entries.key();
-                if (RowKeys.isRow(place)) {
-                    databases |= 1 << move(place, entries.value(), batch);
+                byte[] storageKey = entries.key();
+                if (RowKeys.isRow(storageKey)) {
+                    databases |= 1 << move(storageKey, entries.value(), batch);
                 }
                 if (batch.getDataSize() > BATCH_BYTES) {
                     rocks.write(unlogged, batch);
@@ -101,7 +101,7 @@ final class RowMigration {
                     // An iterator pins the files that it started with, which would keep compactions from freeing
                     // space.
                     entries.refresh();
-                    entries.seek(Arrays.copyOf(place, place.length + 1));
+                    entries.seek(Arrays.copyOf(storageKey, storageKey.length + 1));
                 } else {
                     entries.next();
                 }
@@ -116,12 +116,12 @@ final class RowMigration {
     }
 
     /// Adds the writes that migrate one row to `batch`. Returns the database of the row.
-    private static int move(byte[] place, byte[] row, WriteBatch batch) throws RocksDBException {
-        int group = RowKeys.groupIn(place);
-        Key key = RowKeys.keyIn(place);
-        if (isMisplaced(place)) {
+    private static int move(byte[] storageKey, byte[] row, WriteBatch batch) throws RocksDBException {
+        int group = RowKeys.groupIn(storageKey);
+        Key key = RowKeys.keyIn(storageKey);
+        if (isMisplaced(storageKey)) {
             batch.put(RowKeys.row(group, key), row);
-            batch.delete(place);
+            batch.delete(storageKey);
         }
         if (RocksRows.rowOf(row).item().content().hasPages()) {
             batch.put(RowKeys.paged(group, key), new byte[0]);

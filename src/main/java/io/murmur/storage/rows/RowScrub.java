@@ -34,7 +34,7 @@ public final class RowScrub {
     private volatile long finishedNanos = System.nanoTime();
 
     // The state of the current pass over all files.
-    private final ArrayDeque<RowFiles.Table> left = new ArrayDeque<>();
+    private final ArrayDeque<RowFiles.Table> remainingTables = new ArrayDeque<>();
     private long entries;
     /// The time that remains of the interval for this pass.
     private long millisLeft;
@@ -51,17 +51,17 @@ public final class RowScrub {
     /// @return the milliseconds until the next page is due
     /// @throws UncheckedIOException if a file cannot be read
     public synchronized long readPage(StoredRows stored) {
-        if (current == null && left.isEmpty()) {
-            left.addAll(stored.tables());
-            entries = left.stream().mapToLong(RowFiles.Table::entries).sum();
+        if (current == null && remainingTables.isEmpty()) {
+            remainingTables.addAll(stored.tables());
+            entries = remainingTables.stream().mapToLong(RowFiles.Table::entries).sum();
             millisLeft = settings.everyMillis();
         }
         try {
-            while (current == null && !left.isEmpty()) {
-                open(left.remove().path());
+            while (current == null && !remainingTables.isEmpty()) {
+                open(remainingTables.remove().path());
             }
             long pause = current == null ? 0 : read(current);
-            if (current == null && left.isEmpty()) {
+            if (current == null && remainingTables.isEmpty()) {
                 finishedNanos = System.nanoTime();
                 return Math.max(pause, millisLeft);
             }
@@ -122,7 +122,7 @@ public final class RowScrub {
     /// Ends the current pass and closes its file. The next page starts a new pass.
     public synchronized void reset() {
         closeFile();
-        left.clear();
+        remainingTables.clear();
     }
 
     /// Counts one case of damage, whether the scrub or another reader found it.

@@ -53,10 +53,10 @@ public interface StoredRows extends AutoCloseable {
     /// @param next the earliest expiry entry that may still be stored. The entries of `keys` count until these keys
     ///     are deleted
     /// @param hasMore whether the search found enough past expiry times that more are likely
-    record Ended(List<Key> keys, ExpiryMark next, boolean hasMore) {}
+    record ExpiredKeys(List<Key> keys, ExpiryMark next, boolean hasMore) {}
 
     /// The result of comparing an expiry entry with the row of its key.
-    enum End {
+    enum ExpiryStatus {
         /// The key expires at the time of the entry.
         DUE,
         /// The entry is stale: the key does not exist, or expires at another time.
@@ -67,8 +67,8 @@ public interface StoredRows extends AutoCloseable {
 
     /// Compares a stored expiry time with the row of its key.
     @FunctionalInterface
-    interface EndJudge {
-        End judge(Key key, long end);
+    interface ExpiryCheck {
+        ExpiryStatus judge(Key key, long end);
     }
 
     /// Writes rows and their protocol states atomically. They are durable after the next [#flush].
@@ -131,13 +131,13 @@ public interface StoredRows extends AutoCloseable {
     long incarnation();
 
     /// Stores the incarnation of the node that the rows belong to.
-    void belongTo(long incarnation) throws IOException;
+    void setIncarnation(long incarnation) throws IOException;
 
     /// Returns the number of records in earlier logs that this node has replaced because of damage.
     long earlierRecords();
 
     /// Stores [#earlierRecords], durably.
-    void followRecords(long earlier) throws IOException;
+    void setEarlierRecords(long earlier) throws IOException;
 
     /// Returns the last log record that was synced before the latest write of rows, or 0 if there was no write.
     long knownRecord();
@@ -180,7 +180,7 @@ public interface StoredRows extends AutoCloseable {
     ///     entries
     /// @param limit the maximum number of keys, at least 1
     /// @param judge compares each expiry entry with its row. Stale entries are deleted
-    Ended endedBy(GroupId group, ExpiryMark from, long wallMillis, int limit, EndJudge judge);
+    ExpiredKeys expiredBy(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge);
 
     @Override
     void close();

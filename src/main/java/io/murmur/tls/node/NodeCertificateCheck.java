@@ -31,9 +31,9 @@ public record NodeCertificateCheck(
     public List<Flaw> flawsOf(OwnCertificate certificate) {
         X509Certificate first = certificate.key().certificate();
         List<Flaw> flaws = new ArrayList<>();
-        String objection = hosts.objection(first, own);
-        if (objection != null) {
-            flaws.add(new Flaw(Flaw.Reason.HOST, effect(), name(certificate) + " " + objection));
+        String problem = hosts.rejectionReason(first, own);
+        if (problem != null) {
+            flaws.add(new Flaw(Flaw.Reason.HOST, effect(), name(certificate) + " " + problem));
         }
         Flaw refusal = refusal(certificate);
         if (refusal != null) {
@@ -71,7 +71,7 @@ public record NodeCertificateCheck(
             }
             return null;
         } catch (CertificateException refused) {
-            return isFor(purpose, chain[0]) ? foreign(certificate, refused) : misused(certificate);
+            return isFor(purpose, chain[0]) ? untrusted(certificate, refused) : wrongPurpose(certificate);
         }
     }
 
@@ -86,7 +86,7 @@ public record NodeCertificateCheck(
         }
     }
 
-    private Flaw misused(OwnCertificate certificate) {
+    private Flaw wrongPurpose(OwnCertificate certificate) {
         return new Flaw(
                 Flaw.Reason.PURPOSE,
                 effect(),
@@ -97,7 +97,7 @@ public record NodeCertificateCheck(
 
     /// Returns the flaw of a certificate that does not chain to a trusted authority. Without TLS between nodes its
     /// effect is unknown, because clients may trust other authorities.
-    private Flaw foreign(OwnCertificate certificate, CertificateException refused) {
+    private Flaw untrusted(OwnCertificate certificate, CertificateException refused) {
         X509Certificate last = certificate.key().chain().getLast();
         return new Flaw(
                 Flaw.Reason.AUTHORITY,

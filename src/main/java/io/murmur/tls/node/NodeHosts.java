@@ -41,16 +41,16 @@ public final class NodeHosts {
     /// Returns why a certificate is rejected, or null if it is accepted. The text continues a message that begins
     /// with "The certificate of ...".
     ///
-    /// @param called the host that this node connected to, or null for an incoming connection. Pekko's remoting
+    /// @param dialedHost the host that this node connected to, or null for an incoming connection. Pekko's remoting
     ///     also tries other forms of a host's name. These forms are not configured, so the certificate of any node
     ///     is accepted for them
-    public @Nullable String objection(X509Certificate certificate, @Nullable String called) {
+    public @Nullable String rejectionReason(X509Certificate certificate, @Nullable String dialedHost) {
         List<String> names = namesIn(certificate);
         if (names.isEmpty()) {
             return "names no host, so it is not a node certificate: issue one with the node's host in"
  + " murmur.cluster.nodes as subjectAltName";
         }
-        String host = called == null ? null : canonical(called);
+        String host = dialedHost == null ? null : canonical(dialedHost);
         if (host != null && hosts.contains(host)) {
             return isNamed(host, names)
                     ? null

@@ -1,7 +1,7 @@
 package io.murmur.tls.node;
 
 import io.murmur.tls.Certificates;
-import io.murmur.tls.EitherWayEngine;
+import io.murmur.tls.OptionalTlsEngine;
 import io.murmur.tls.TlsMode;
 import io.murmur.tls.node.RefusalLog.Reason;
 import java.security.cert.CertificateException;
@@ -61,12 +61,12 @@ public final class NodeTls {
     ///
     /// @param connection describes the connection's source or port, for log messages
     public SSLEngine accepting(String connection) {
-        return EitherWayEngine.encrypted(serverEngine(), cause -> failed(connection, cause));
+        return OptionalTlsEngine.encrypted(serverEngine(), cause -> failed(connection, cause));
     }
 
     /// Like [#accepting], but also accepts a plain connection unless TLS is required.
     public SSLEngine acceptingEither(String connection) {
-        return isRequired ? accepting(connection) : EitherWayEngine.server(serverEngine());
+        return isRequired ? accepting(connection) : OptionalTlsEngine.server(serverEngine());
     }
 
     private SSLEngine serverEngine() {
@@ -82,12 +82,12 @@ public final class NodeTls {
 
     /// Creates an engine for an encrypted connection to another node.
     public SSLEngine connecting(String host, int port) {
-        return EitherWayEngine.encrypted(clientEngine(host, port), cause -> failed("to " + host + ":" + port, cause));
+        return OptionalTlsEngine.encrypted(clientEngine(host, port), cause -> failed("to " + host + ":" + port, cause));
     }
 
     /// Creates an engine for a plain connection to a node that does not use TLS.
     public SSLEngine connectingPlain(String host, int port) {
-        return EitherWayEngine.plain(clientEngine(host, port));
+        return OptionalTlsEngine.plain(clientEngine(host, port));
     }
 
     private SSLEngine clientEngine(String host, int port) {

@@ -33,22 +33,22 @@ final class NodeTrust extends X509ExtendedTrustManager {
         void run() throws CertificateException;
     }
 
-    private void check(X509Certificate[] chain, @Nullable String called, Check signature) throws CertificateException {
-        String objection = objection(chain[0], called, signature);
-        if (objection == null) {
+    private void check(X509Certificate[] chain, @Nullable String dialedHost, Check signature) throws CertificateException {
+        String rejectionReason = rejectionReason(chain[0], dialedHost, signature);
+        if (rejectionReason == null) {
             return;
         }
-        String sentence =
+        String message =
                 "The certificate of " + chain[0].getSubjectX500Principal().getName()
-                        + (called == null ? "" : " at " + called) + " " + objection
+                        + (dialedHost == null ? "" : " at " + dialedHost) + " " + rejectionReason
                         + (isRequired ? "" : ". With murmur.tls.nodes = required it will be refused");
-        refusals.add(Reason.CERTIFICATE, sentence);
+        refusals.add(Reason.CERTIFICATE, message);
         if (isRequired) {
-            throw new CertificateException(sentence);
+            throw new CertificateException(message);
         }
     }
 
-    private @Nullable String objection(X509Certificate certificate, @Nullable String called, Check signature) {
+    private @Nullable String rejectionReason(X509Certificate certificate, @Nullable String dialedHost, Check signature) {
         try {
             certificate.checkValidity();
             signature.run();
@@ -61,11 +61,11 @@ final class NodeTrust extends X509ExtendedTrustManager {
  + " servers and clients ("
                     + foreign.getMessage() + ")";
         }
-        String objection = hosts.objection(certificate, called);
-        if (objection != null && called == null && isRequired) {
+        String rejectionReason = hosts.rejectionReason(certificate, dialedHost);
+        if (rejectionReason != null && dialedHost == null && isRequired) {
             hosts.noteRefused(certificate);
         }
-        return objection;
+        return rejectionReason;
     }
 
     @Override

@@ -25,7 +25,7 @@ final class RefusalLog {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
-    private static final long AGAIN_NANOS = Duration.ofHours(1).toNanos();
+    private static final long LOG_INTERVAL_NANOS = Duration.ofHours(1).toNanos();
     private static final int KNOWN_MAX = 1_000;
     private static final int CHARACTERS_MAX = 1_000;
 
@@ -35,28 +35,28 @@ final class RefusalLog {
 
     /// Counts a rejection, and logs it unless the same message was logged recently.
     ///
-    /// @param sentence a message that names the peer and says what to do. It is sanitized, because it may contain
+    /// @param message a message that names the peer and says what to do. It is sanitized, because it may contain
     ///     text from the peer
-    void add(Reason reason, String sentence) {
+    void add(Reason reason, String message) {
         Objects.requireNonNull(counts.get(reason)).increment();
-        if (isNew(sentence)) {
+        if (isNew(message)) {
             LOG.warn(
                     "{}",
-                    sentence.substring(0, Math.min(sentence.length(), CHARACTERS_MAX))
+                    message.substring(0, Math.min(message.length(), CHARACTERS_MAX))
                             .replaceAll("\\p{Cntrl}", "?"));
         }
     }
 
-    private synchronized boolean isNew(String sentence) {
+    private synchronized boolean isNew(String message) {
         long now = System.nanoTime();
-        Long before = logged.get(sentence);
-        if (before != null && now - before < AGAIN_NANOS) {
+        Long before = logged.get(message);
+        if (before != null && now - before < LOG_INTERVAL_NANOS) {
             return false;
         }
         if (logged.size() == KNOWN_MAX) {
             logged.pollFirstEntry();
         }
-        logged.put(sentence, now);
+        logged.put(message, now);
         return true;
     }
 

@@ -23,12 +23,12 @@ public final class RedisConnection implements Closeable {
 
     /// The connect timeout, and the default read timeout. It is twice the time after which a node replies with an
     /// error.
-    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int BUFFER_BYTES = 64 << 10;
     /// The number of bytes that fit into a socket's buffers. Writing this much does not block, even if the server
     /// does not read.
-    private static final int UNBLOCKED_BYTES = 8 << 10;
+    private static final int NONBLOCKING_WRITE_BYTES = 8 << 10;
 
     private final Socket socket = new Socket();
     private final RespReader in;
@@ -36,7 +36,7 @@ public final class RedisConnection implements Closeable {
 
     /// Connects to a port on the loopback address, without logging in.
     public RedisConnection(int port) throws IOException {
-        this(InetAddress.getLoopbackAddress().getHostAddress(), port, RedisLogin.NONE, USUAL_TIMEOUT);
+        this(InetAddress.getLoopbackAddress().getHostAddress(), port, RedisLogin.NONE, DEFAULT_TIMEOUT);
     }
 
     /// Connects and logs in.
@@ -45,7 +45,7 @@ public final class RedisConnection implements Closeable {
     /// @throws LoginRefused if the server rejects the user or the password
     public RedisConnection(String host, int port, RedisLogin login, Duration timeout) throws IOException {
         try {
-            socket.connect(new InetSocketAddress(host, port), (int) USUAL_TIMEOUT.toMillis());
+            socket.connect(new InetSocketAddress(host, port), (int) DEFAULT_TIMEOUT.toMillis());
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) timeout.toMillis());
             SSLContext tls = login.tls();
@@ -90,19 +90,19 @@ public final class RedisConnection implements Closeable {
 
     /// Sends commands as a pipeline, and passes each reply to `replies` as it arrives.
     public void exchange(List<Request> requests, Consumer<Reply> replies) throws IOException {
-        if (requests.stream().mapToLong(Request::weight).sum() <= UNBLOCKED_BYTES) {
+        if (requests.stream().mapToLong(Request::weight).sum() <= NONBLOCKING_WRITE_BYTES) {
             write(requests);
         } else {
             // Write on another thread to avoid a deadlock: a server stops reading commands while its replies are
             // unread.
-            Thread.startVirtualThread(() -> writeOrLeave(requests));
+            Thread.startVirtualThread(() -> writeIgnoringErrors(requests));
         }
         for (int i = 0; i < requests.size(); i++) {
             replies.accept(receive());
         }
     }
 
-    private void writeOrLeave(List<Request> requests) {
+    private void writeIgnoringErrors(List<Request> requests) {
         try {
             write(requests);
         } catch (IOException _) {

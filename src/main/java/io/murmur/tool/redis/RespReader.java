@@ -21,9 +21,9 @@ public final class RespReader {
     private final InputStream in;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    private int at;
-    private int end;
-    private long filled;
+    private int bufferPosition;
+    private int bufferEnd;
+    private long bytesReceived;
 
     public RespReader(InputStream in) {
         this.in = in;
@@ -31,7 +31,7 @@ public final class RespReader {
 
     /// Returns the number of bytes consumed from the stream.
     public long position() {
-        return filled - (end - at);
+        return bytesReceived - (bufferEnd - bufferPosition);
     }
 
     /// Reads a reply. It also reads the commands of a replication stream, which are encoded as arrays.
@@ -42,7 +42,7 @@ public final class RespReader {
     private Reply reply(int depth) throws IOException {
         String text = line();
         if (text.isEmpty() || depth > DEPTH_MAX) {
-            throw foreign();
+            throw protocolError();
         }
         String rest = text.substring(1);
         return switch (text.charAt(0)) {
@@ -51,11 +51,11 @@ public final class RespReader {
             case ':' -> Reply.number(number(rest));
             case '$' -> bulk(number(rest));
             case '*' -> listing(number(rest), depth);
-            default -> throw foreign();
+            default -> throw protocolError();
         };
     }
 
-    private static ProtocolException foreign() {
+    private static ProtocolException protocolError() {
         return new ProtocolException("the reply is not in the Redis protocol");
     }
 
@@ -63,7 +63,7 @@ public final class RespReader {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException _) {
-            throw foreign();
+            throw protocolError();
         }
     }
 
@@ -91,7 +91,7 @@ public final class RespReader {
         for (long i = 0; i < size; i++) {
             elements.add(reply(depth + 1));
         }
-        return new Reply.Listing(elements);
+        return new Reply.Array(elements);
     }
 
     /// Reads a line that ends with LF or CR LF, and returns it without the line ending.
@@ -99,38 +99,38 @@ public final class RespReader {
         line.reset();
         while (line.size() < LINE_BYTES_MAX) {
             fill();
-            int from = at;
-            while (at < end && buffer[at] != '\n') {
-                at++;
+            int from = bufferPosition;
+            while (bufferPosition < bufferEnd && buffer[bufferPosition] != '\n') {
+                bufferPosition++;
             }
-            line.write(buffer, from, at - from);
-            if (at < end) {
-                at++;
+            line.write(buffer, from, bufferPosition - from);
+            if (bufferPosition < bufferEnd) {
+                bufferPosition++;
                 String text = line.toString(StandardCharsets.UTF_8);
                 return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
             }
         }
-        throw foreign();
+        throw protocolError();
     }
 
     /// Reads between 1 and `length` raw bytes, and returns the number of bytes read.
     public int read(byte[] into, int offset, int length) throws IOException {
         fill();
-        int count = Math.min(length, end - at);
-        System.arraycopy(buffer, at, into, offset, count);
-        at += count;
+        int count = Math.min(length, bufferEnd - bufferPosition);
+        System.arraycopy(buffer, bufferPosition, into, offset, count);
+        bufferPosition += count;
         return count;
     }
 
     private void fill() throws IOException {
-        if (at == end) {
+        if (bufferPosition == bufferEnd) {
             int count = in.read(buffer);
             if (count < 0) {
                 throw new EOFException("the server has closed the connection");
             }
-            at = 0;
-            end = count;
-            filled += count;
+            bufferPosition = 0;
+            bufferEnd = count;
+            bytesReceived += count;
         }
     }
 }

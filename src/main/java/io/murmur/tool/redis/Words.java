@@ -33,7 +33,7 @@ public final class Words {
 
     /// Returns the elements of an array reply, or an empty list for any other reply.
     public static List<Reply> elements(Reply reply) {
-        return reply instanceof Reply.Listing(var elements) ? elements : List.of();
+        return reply instanceof Reply.Array(var elements) ? elements : List.of();
     }
 
     /// Looks up a name in an array of alternating names and values. Returns a nil reply if the name is missing.
@@ -51,7 +51,7 @@ public final class Words {
     public static String text(Reply reply) {
         if (reply instanceof Reply.Simple(var text)) {
             return text;
-        } else if (reply instanceof Reply.Whole(var number)) {
+        } else if (reply instanceof Reply.Int(var number)) {
             return Long.toString(number);
         } else if (reply instanceof Reply.Failure failure) {
             return failure.text();
@@ -59,12 +59,12 @@ public final class Words {
         return reply instanceof Reply.Bulk bulk ? bulk.toString() : "";
     }
 
-    /// Returns the number in an integer or string reply, or `otherwise` if the reply is not a number.
-    public static long number(Reply reply, long otherwise) {
+    /// Returns the number in an integer or string reply, or `defaultValue` if the reply is not a number.
+    public static long number(Reply reply, long defaultValue) {
         try {
             return Long.parseLong(text(reply));
         } catch (NumberFormatException _) {
-            return otherwise;
+            return defaultValue;
         }
     }
 }

@@ -5,7 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.leaderless.operation.message.Failure;
-import io.murmur.leaderless.replica.message.ListedRow.Shown;
+import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply.Memory;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.trace.Stage;
@@ -24,7 +24,7 @@ final class Codes<E extends Enum<E>> {
     static final Codes<Stage> STAGE = new Codes<>(Stage.values(), Codes::codeOf);
     static final Codes<Failure> FAILURE = new Codes<>(Failure.values(), Codes::codeOf);
     static final Codes<StopReason> STOP_REASON = new Codes<>(StopReason.values(), Codes::codeOf);
-    static final Codes<Shown> SHOWN = new Codes<>(Shown.values(), Codes::codeOf);
+    static final Codes<Visibility> SHOWN = new Codes<>(Visibility.values(), Codes::codeOf);
 
     private final E[] constants;
     private final ToIntFunction<E> codes;
@@ -56,7 +56,7 @@ final class Codes<E extends Enum<E>> {
         };
     }
 
-    private static int codeOf(Shown shown) {
+    private static int codeOf(Visibility shown) {
         return switch (shown) {
             case LIVING -> 1;
             case ENDED -> 2;

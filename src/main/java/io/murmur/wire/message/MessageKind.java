@@ -10,13 +10,13 @@ import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
-import io.murmur.cluster.bootstrap.heartbeat.PlainPortTold;
+import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage.Answer;
-import io.murmur.cluster.bootstrap.message.BootstrapMessage.Question;
+import io.murmur.cluster.bootstrap.message.BootstrapMessage.Request;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.LevelSupported;
-import io.murmur.cluster.features.LevelTold;
+import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.gossip.message.GossipMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
@@ -149,16 +149,16 @@ public enum MessageKind {
     CHUNK_SENT(50, MEMBER, ChunkMessage.Sent.class, ChunkBodies::writeSent, ChunkBodies::readSent),
     CHUNK_STOPPED(51, MEMBER, ChunkMessage.Stopped.class, ChunkBodies::writeStopped, ChunkBodies::readStopped),
 
-    QUESTION(64, ANYONE, Question.class, Question::writeTo, Question::readFrom),
+    QUESTION(64, ANYONE, Request.class, Request::writeTo, Request::readFrom),
     ANSWER(65, ANYONE, Answer.class, Answer::writeTo, Answer::readFrom),
     HELLO(66, ANYONE, Heartbeat.class, Heartbeat::writeTo, Heartbeat::readFrom),
     LINK_OFFERED(67, ANYONE, LinkOffered.class, LinkOffered::writeTo, LinkOffered::readFrom),
-    LEVEL_TOLD(68, ANYONE, LevelTold.class, LevelTold::writeTo, LevelTold::readFrom),
+    LEVEL_TOLD(68, ANYONE, LevelAnnouncement.class, LevelAnnouncement::writeTo, LevelAnnouncement::readFrom),
     RECOVERY(70, ANYONE, Recovery.class, Recovery::writeTo, Recovery::readFrom),
     SIGHTING(71, ANYONE, ObservedAddress.class, ObservedAddress::writeTo, ObservedAddress::readFrom),
     LINK_AT(72, ANYONE, LinkAt.class, LinkAt::writeTo, LinkAt::readFrom),
     EPOCH(73, ANYONE, EpochFrame.class, EpochFrame::writeTo, EpochFrame::readFrom),
-    PLAIN_PORT(74, ANYONE, PlainPortTold.class, PlainPortTold::writeTo, PlainPortTold::readFrom),
+    PLAIN_PORT(74, ANYONE, PlainPortAnnouncement.class, PlainPortAnnouncement::writeTo, PlainPortAnnouncement::readFrom),
     LEVEL_SUPPORTED(75, ANYONE, LevelSupported.class, LevelSupported::writeTo, LevelSupported::readFrom);
 
     private static final int TAG_MAX = 255;

@@ -77,7 +77,7 @@ final class MutationField {
                     "an increment or a change of another data type has contradictory flags");
         }
         Totals totals = has(flags, HAS_TOTALS) ? Totals.readFrom(in) : Totals.EMPTY;
-        return new Read(mutation, context == null ? null : CausalPast.said(context, totals));
+        return new Read(mutation, context == null ? null : CausalPast.validated(context, totals));
     }
 
     private static boolean has(int flags, int flag) {

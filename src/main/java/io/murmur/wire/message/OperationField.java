@@ -120,11 +120,11 @@ final class OperationField {
         Key key = Fields.readKey(in);
         OperationId operation = OperationId.readFrom(in);
         int writeQuorum = Fields.readAmount(in);
-        MutationField.Read what = MutationField.read(flags, in);
+        MutationField.Read decoded = MutationField.read(flags, in);
         AttemptCount tries = triesOf(flags);
-        if (!what.mutation().isOfWholeKey() && tries != AttemptCount.ONLY) {
+        if (!decoded.mutation().isOfWholeKey() && tries != AttemptCount.ONLY) {
             throw new MalformedBytes("an increment, or a change of elements, is flagged as safe to retry");
         }
-        return new Put(key, what.mutation(), what.past(), operation, tries, writeQuorum);
+        return new Put(key, decoded.mutation(), decoded.past(), operation, tries, writeQuorum);
     }
 }

@@ -59,7 +59,7 @@ final class ReplyBodies {
 
     static void writeVoted(PurgeVoted voted, BytesWriter out) {
         out.i64(voted.correlation());
-        Fields.writeFlag(voted.holds(), out);
+        Fields.writeFlag(voted.agrees(), out);
         out.i64(voted.incarnations());
     }
 
@@ -98,7 +98,7 @@ final class ReplyBodies {
         out.i64(page.correlation()).varint(page.rows().size());
         for (ListedRow row : page.rows()) {
             Fields.writeKey(row.key(), out);
-            Codes.SHOWN.write(row.shown(), out.i64(row.content()));
+            Codes.SHOWN.write(row.visibility(), out.i64(row.content()));
         }
         out.i64(page.nextHash());
         Fields.writeFlag(page.last(), out);

@@ -44,8 +44,8 @@ final class SyncBodies {
         return new Announced(in.i64(), in.i64(), in.varint());
     }
 
-    static void writeUnpushed(Unpushed telling, BytesWriter out) {
-        writePartitions(telling.partitions(), out.i64(telling.correlation()));
+    static void writeUnpushed(Unpushed unpushed, BytesWriter out) {
+        writePartitions(unpushed.partitions(), out.i64(unpushed.correlation()));
     }
 
     static Unpushed readUnpushed(BytesReader in) {

@@ -52,7 +52,7 @@ final class UserExchangeTest {
     }
 
     @Test
-    void opensWhenAllMembersInReachHaveAnswered() {
+    void opensAfterAllReachableMembersReply() {
         assertEquals(
                 2,
                 after(new UserInput.Opening(UserTable.EMPTY, List.of(ANT, BEE))).size());
@@ -64,7 +64,7 @@ final class UserExchangeTest {
     }
 
     @Test
-    void opensAtOnceWhenNobodyIsInReach() {
+    void opensImmediatelyIfNoMemberIsReachable() {
         assertEquals(List.of(new UserNotice.Compared()), after(new UserInput.Opening(ALICE, List.of())));
     }
 

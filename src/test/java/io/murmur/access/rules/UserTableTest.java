@@ -55,7 +55,7 @@ class UserTableTest {
     }
 
     @Test
-    void readsWhatItWrites() {
+    void encodingRoundTrips() {
         Random random = new Random(34);
         for (int round = 0; round < 2_000; round++) {
             UserTable table = random(random);

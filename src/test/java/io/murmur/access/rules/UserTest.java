@@ -83,7 +83,7 @@ class UserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hallo", "%X~a", "%~a", "%R", "~* ~a", "&* &a", "+", "-", "!none", "(~a +get)", "+get\t"})
-    void namesTheWrongWordAndTheUser(String rules) {
+    void errorNamesInvalidRuleAndUser(String rules) {
         String message = messageOf(() -> User.of("tim", rules));
         String wrong = rules.substring(rules.lastIndexOf(' ') + 1);
         assertTrue(message.contains(wrong.startsWith("+get)") ? "(~a" : wrong), message);
@@ -92,7 +92,7 @@ class UserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"+nosuch", "-nosuch", "+@nosuch", "+config|nosuch", "+get|x"})
-    void refusesUnknownCommandsOnlyIfAskedTo(String word) {
+    void rejectsUnknownCommandsOnlyInStrictMode(String word) {
         UserEditor strict = new UserEditor(User.blank("t"), table);
         String message = messageOf(() -> strict.apply(word));
         assertTrue(message.contains("Unknown command or category name in ACL"), message);
@@ -102,7 +102,7 @@ class UserTest {
     /// After any sequence of rules, parsing the printed text must give the same user. The text must contain each
     /// name at most once.
     @Test
-    void parsesWhatItPrints() {
+    void printedRulesRoundTrip() {
         List<String> words = new ArrayList<>(List.of(
                 "on off nopass resetpass #a #b !a ~* ~a ~b* %R~a %W~a %R~* %W~* allkeys resetkeys &x &* resetchannels"
                         .split(" ", -1)));
@@ -129,7 +129,7 @@ class UserTest {
     }
 
     @Test
-    void acceptsOrRefusesAnyText() {
+    void randomTextCausesNoUnexpectedException() {
         Random random = new Random(4711);
         String letters = "~%RW&+-#!@|*()<> agetonf\u00e9\u0000\n\ud800";
         for (int round = 0; round < 50_000; round++) {

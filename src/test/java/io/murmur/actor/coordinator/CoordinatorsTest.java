@@ -39,7 +39,7 @@ final class CoordinatorsTest {
 
     /// Otherwise more and more operations would be in flight, each holding the objects that it has read.
     @Test
-    void takesRepliesInBeforeItBeginsAnything() {
+    void processesRepliesBeforeStartingOperations() {
         coordinators.submit(new ClientOperation.Count(0), 1_000, (_, _) -> {});
         coordinators.deliver(replyOf(1), 1);
         List<CoordinatorActor.Command> taken = new ArrayList<>();
@@ -49,7 +49,7 @@ final class CoordinatorsTest {
     }
 
     @Test
-    void areBehindUntilTheyHaveTakenLargeObjectsIn() {
+    void areBehindUntilLargeObjectsAreProcessed() {
         for (int i = 0; i < MANY; i++) {
             coordinators.deliver(replyOf(1), 1);
         }

@@ -146,7 +146,7 @@ class BootstrapActorTest {
                 .getLast()
                 .actor()
                 .tell(new BootstrapActor.Command.HearQuestion(
-                        new BootstrapMessage.Question("cat", stranger, 42, false, "stranger.example:1")));
+                        new BootstrapMessage.Request("cat", stranger, 42, false, "stranger.example:1")));
 
         var answer = probe.expectMessageClass(BootstrapMessage.Answer.class, PATIENCE);
         assertEquals(42, answer.round());

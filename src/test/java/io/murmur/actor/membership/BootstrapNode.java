@@ -2,7 +2,7 @@ package io.murmur.actor.membership;
 
 import io.murmur.cluster.bootstrap.BootstrapLimits;
 import io.murmur.cluster.bootstrap.BootstrapStatus;
-import io.murmur.cluster.bootstrap.QuestionSender;
+import io.murmur.cluster.bootstrap.RequestSender;
 import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
@@ -49,8 +49,8 @@ final class BootstrapNode {
     private ActorRef<BootstrapActor.Command> start() {
         Introduction self = new Introduction(name, node, 1, random.nextLong() | 1);
         String address = InMemoryNetwork.addressOf(name);
-        BootstrapActor.Plan plan = new BootstrapActor.Plan(new QuestionSender(self, address), terms, LIMITS, random);
-        BootstrapActor.Surroundings surroundings = new BootstrapActor.Surroundings(
+        BootstrapActor.Plan plan = new BootstrapActor.Plan(new RequestSender(self, address), terms, LIMITS, random);
+        BootstrapActor.Dependencies surroundings = new BootstrapActor.Dependencies(
                 file, InMemoryNetwork.addresses(), this::send, statuses::add, InMemoryNetwork::now);
         ActorRef<BootstrapActor.Command> started = kit.spawn(BootstrapActor.create(plan, surroundings));
         network.connect(address, message -> started.tell(commandFor(message)));
@@ -59,7 +59,7 @@ final class BootstrapNode {
 
     static BootstrapActor.Command commandFor(Message message) {
         return switch (message) {
-            case BootstrapMessage.Question question -> new BootstrapActor.Command.HearQuestion(question);
+            case BootstrapMessage.Request question -> new BootstrapActor.Command.HearQuestion(question);
             case BootstrapMessage.Answer answer -> new BootstrapActor.Command.HearAnswer(answer);
             default -> throw new AssertionError("formation does not say " + message);
         };

@@ -78,7 +78,7 @@ class MembershipActorTest {
                         new ClientEndpoints(name + ".example", 7379, 7380),
                         PeerProgressTable.NONE,
                         LIMITS),
-                new MembershipActor.Surroundings(
+                new MembershipActor.Dependencies(
                         InMemoryNetwork.addresses(),
                         network::send,
                         listeners,

@@ -47,7 +47,7 @@ final class BatchGathererTest {
     private int fitting(Request request, int limit) throws Exception {
         try (DataDirectory dataDirectory = new DataDirectories().opened(folder)) {
             NodeId self = dataDirectory.identity().node();
-            var ways = new Outbox.Ways(
+            var ways = new Outbox.Routes(
                     new LocalIdentity(new Peer(self, 1, 1), NodeClock.SYSTEM),
                     (_, _, _) -> true,
                     new PeerDirectory(),

@@ -150,8 +150,8 @@ final class ReaderActorTest {
         }
     }
 
-    private Outbox.Ways ways(NodeId self, NodeClock clock, int checksBehind) {
-        return new Outbox.Ways(
+    private Outbox.Routes ways(NodeId self, NodeClock clock, int checksBehind) {
+        return new Outbox.Routes(
                 new LocalIdentity(new Peer(self, 1, 1), clock),
                 new BusyCoordinators(checksBehind),
                 new PeerDirectory(),
@@ -159,10 +159,10 @@ final class ReaderActorTest {
                 new FrameStatistics());
     }
 
-    static ReplicaSupplies supplies(DataDirectory dataDirectory, NodeClock clock, Outbox.Ways ways) {
+    static ReplicaDependencies supplies(DataDirectory dataDirectory, NodeClock clock, Outbox.Routes ways) {
         NodeId self = dataDirectory.identity().actor().node();
         ClusterState cluster = TestCluster.of(self, TestCluster.map(1, List.of(self)), _ -> true);
-        return new ReplicaSupplies(
+        return new ReplicaDependencies(
                 dataDirectory.identity().actor(),
                 dataDirectory,
                 new LaneDecider(
@@ -177,7 +177,7 @@ final class ReaderActorTest {
                 clock,
                 ways,
                 FrameLimits.DEFAULT,
-                new ReplicaSupplies.Stops(_ -> {}, _ -> {}));
+                new ReplicaDependencies.Stops(_ -> {}, _ -> {}));
     }
 
     @Test
@@ -211,7 +211,7 @@ final class ReaderActorTest {
     private Message list(int database, KeyCounts keys) throws Exception {
         try (DataDirectory dataDirectory = new DataDirectories().opened(folder)) {
             NodeId self = dataDirectory.identity().node();
-            ReplicaSupplies supplies = supplies(dataDirectory, NodeClock.SYSTEM, ways(self, NodeClock.SYSTEM, 0));
+            ReplicaDependencies supplies = supplies(dataDirectory, NodeClock.SYSTEM, ways(self, NodeClock.SYSTEM, 0));
             supplies.statistics().livingKeys(0, keys);
             Inbox<ReaderActor.Command> inbox = new Inbox<>(1);
             var request = new ReplicaRequest.ListRows(new Routing(1, 0, 1), 0, 10, 0, database);

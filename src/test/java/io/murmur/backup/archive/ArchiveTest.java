@@ -47,7 +47,7 @@ final class ArchiveTest {
     }
 
     @Test
-    void returnsAllThatWasWritten() throws IOException {
+    void readsBackAllWrittenKeys() throws IOException {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(100, 10);
         Backups.put(keys, "larger than a chunk", 3_000_000, new Random(1));
         Key other = Key.in(3, new byte[] {0, -1});
@@ -61,7 +61,7 @@ final class ArchiveTest {
 
     /// Writes enough backups that every part is rewritten in full.
     @Test
-    void laterBackupsAreSmallAndBringNoDeletedKeyBack() throws IOException {
+    void incrementalBackupsAreSmallAndOmitDeletedKeys() throws IOException {
         Archive archive = open();
         NavigableMap<Key, DumpedKey> keys = Backups.keys(4000, 200);
         Manifest first = Backups.write(archive, keys, 16);
@@ -81,7 +81,7 @@ final class ArchiveTest {
     }
 
     @Test
-    void partThatBeginsAgainIsReplaced() throws IOException {
+    void restartedPartReplacesAbandonedPart() throws IOException {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(5, 10);
         try (BackupWriter writer = open().begin("cluster")) {
             Backups.writeParts(writer, Backups.keys(20, 10), 1, 1);
@@ -153,7 +153,7 @@ final class ArchiveTest {
     }
 
     @Test
-    void namesTheDamage() throws IOException {
+    void errorDescribesTheDamage() throws IOException {
         Manifest backup = Backups.write(open(), Backups.keys(1500, 1000), 1);
         Path file = chunk(backup, 0, 1);
         byte[] bytes = Files.readAllBytes(file);
@@ -207,7 +207,7 @@ final class ArchiveTest {
     }
 
     @Test
-    void pruneKeepsTheNewestOfEachCluster() throws IOException {
+    void pruneKeepsNewestBackupOfEachCluster() throws IOException {
         Archive archive = open();
         String foreign;
         try (BackupWriter writer = archive.begin("another cluster")) {
@@ -301,16 +301,16 @@ final class ArchiveTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE"})
-    void keyIsTheSameHoweverAnEditorSavesIt(String charset) throws IOException {
+    void keyFileIgnoresEncodingAndLineEndings(String charset) throws IOException {
         String line = "k".repeat(32);
         Path clean = Files.writeString(directory.resolve("clean"), line + "\n" + line);
         Path saved = Files.writeString(
                 directory.resolve("saved"), "\uFEFF" + line + "\r\n" + line + " \r\n", Charset.forName(charset));
-        assertEquals(ArchiveKey.read(clean).check(), ArchiveKey.read(saved).check());
+        assertEquals(ArchiveKey.read(clean).checkValue(), ArchiveKey.read(saved).checkValue());
     }
 
     @Test
-    void commitNoticesThatReusedFileIsGone() throws IOException {
+    void commitFailsIfReusedFileWasDeleted() throws IOException {
         Manifest first = Backups.write(open(), Backups.keys(10, 10), 1);
         try (BackupWriter writer = open().begin("cluster")) {
             Backups.writeParts(writer, Backups.keys(10, 10), 1, 1);

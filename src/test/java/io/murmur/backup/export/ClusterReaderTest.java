@@ -39,13 +39,13 @@ final class ClusterReaderTest {
     private static final int KEYS = 1_300;
 
     /// A sink that forwards keys, and runs an action when the first key of the default namespace arrives.
-    private static final class Disturbing implements KeySink {
+    private static final class DisturbingSink implements KeySink {
         private final KeySink next;
         private final Callable<?> disturbance;
         private boolean isDisturbed;
         private int rewinds;
 
-        Disturbing(KeySink next, Callable<?> disturbance) {
+        DisturbingSink(KeySink next, Callable<?> disturbance) {
             this.next = next;
             this.disturbance = disturbance;
         }
@@ -77,7 +77,7 @@ final class ClusterReaderTest {
         public void endPart() {}
     }
 
-    private static final class Discarding implements KeySink {
+    private static final class DiscardingSink implements KeySink {
         @Override
         public void mark() {}
 
@@ -98,7 +98,7 @@ final class ClusterReaderTest {
     private Path folder = Path.of("");
 
     @Test
-    void readsOneMomentOfAGroupAndBeginsAgainWhenItsCutIsLost() throws Exception {
+    void readsGroupAtOnePointInTimeAndRestartsIfCutIsLost() throws Exception {
         try (TargetNode node = new TargetNode(folder)) {
             TargetCluster cluster = node.cluster(node.plainPort());
             try (TargetSession client = cluster.session()) {
@@ -119,21 +119,21 @@ final class ClusterReaderTest {
     }
 
     @Test
-    void hasTheTokenOfALockThatIsTakenAfterItsGroupWasFrozen() throws Exception {
+    void includesTokenOfLockAcquiredAfterItsGroupWasFrozen() throws Exception {
         try (TargetNode node = new TargetNode(folder);
                 TargetSession client = node.cluster(node.plainPort()).session();
                 ClusterReader reader = readerOf(node.cluster(node.plainPort()))) {
             client.require(0, "SET", "key", "value");
             Callable<Reply> fence = () -> client.require(
                     0, "KV.FENCE", Words.text(client.require(0, "KV.LOCK", "lock", "me", 1000)), "GET", "spread:key");
-            reader.read(new Disturbing(new Discarding(), fence), new Discarding());
+            reader.read(new DisturbingSink(new DiscardingSink(), fence), new DiscardingSink());
             long token = Words.number(client.require(0, "KV.UNFENCE", "spread:key"), 0);
             assertTrue(token > 0);
             assertEquals(token, reader.fencingTokens().get("default"));
         }
     }
 
-    private static List<TargetSession.Answer> setAll(TargetSession client, String prefix, String value)
+    private static List<TargetSession.Result> setAll(TargetSession client, String prefix, String value)
             throws CommandFailed, InterruptedException {
         return client.sendAll(IntStream.range(0, KEYS)
                 .mapToObj(key -> new TargetCommand(0, Words.request("SET", prefix + key, value.repeat(40))))
@@ -155,7 +155,7 @@ final class ClusterReaderTest {
     }
 
     private static ClusterReader readerOf(TargetCluster cluster) throws CommandFailed, InterruptedException {
-        return new ClusterReader(cluster, new Pace(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
+        return new ClusterReader(cluster, new ReadThrottle(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
     }
 
     /// Exports the keys to a file, and returns how many times the file was rewound.
@@ -164,7 +164,7 @@ final class ClusterReaderTest {
         try (ClusterReader reader = readerOf(cluster);
                 FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             RdbFileSink rdb = new RdbFileSink(file, false);
-            Disturbing sink = new Disturbing(rdb, disturbance);
+            DisturbingSink sink = new DisturbingSink(rdb, disturbance);
             reader.read(sink);
             assertEquals(new RdbFileSink.Counts(3 * KEYS, 0), rdb.finish());
             return sink.rewinds;

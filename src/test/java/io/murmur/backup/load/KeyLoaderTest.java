@@ -115,7 +115,7 @@ final class KeyLoaderTest {
     }
 
     @Test
-    void loadsIntoAllNamespacesAndDatabasesAndOverwritesOnlyWhenTold() throws Exception {
+    void loadsIntoAllNamespacesAndDatabasesAndOverwritesOnlyOnRequest() throws Exception {
         List<String> prefixes = List.of("", "spread:", "paxos:", "active:");
         List<DumpedKey> keys = IntStream.range(0, 600)
                 .mapToObj(i -> key(i % 3, prefixes.get(i % 4) + i, i % 5 == 0 ? FAR : DumpedKey.NEVER, text("v" + i)))
@@ -136,7 +136,7 @@ final class KeyLoaderTest {
     }
 
     @Test
-    void aStringThatExistsDoesNotKeepOutTheOthersOfItsGroup() throws Exception {
+    void existingStringDoesNotBlockRestOfItsGroup() throws Exception {
         List<DumpedKey> keys = IntStream.range(0, 10)
                 .mapToObj(i -> key(0, "group-" + i, DumpedKey.NEVER, text("v" + i)))
                 .toList();
@@ -152,7 +152,7 @@ final class KeyLoaderTest {
     }
 
     @Test
-    void aGroupWhoseReplyIsLostCountsAsLoaded() throws Exception {
+    void groupCountsAsLoadedIfItsReplyIsLost() throws Exception {
         List<DumpedKey> keys = IntStream.range(0, 10)
                 .mapToObj(i -> key(0, "lost-group-" + i, DumpedKey.NEVER, text("v" + i)))
                 .toList();
@@ -202,7 +202,7 @@ final class KeyLoaderTest {
                         0,
                         "large-fields",
                         DumpedKey.NEVER,
-                        new Content.ExpiringHash(many(KeyType.HASH).held(), Map.of(element(7), FAR))),
+                        new Content.ExpiringHash(many(KeyType.HASH).entries(), Map.of(element(7), FAR))),
                 key(0, "active:largest-text", FAR, text("x".repeat(1 << 20))),
                 key(0, "large-text", FAR, text("0123456789".repeat(250_000))));
         assertEquals(List.of(), load(cluster, false, keys).refusals());
@@ -261,13 +261,13 @@ final class KeyLoaderTest {
     }
 
     @Test
-    void aSecondRunCompletesWhatTheFirstHasBegun() throws Exception {
+    void secondRunCompletesInterruptedLoad() throws Exception {
         List<StreamContent.Entry> entries = IntStream.range(1, 4)
                 .mapToObj(i -> new StreamContent.Entry(
                         new StreamId(i, 1), List.of(Value.of("f"), Value.of("x".repeat(600_000)))))
                 .toList();
         var stream = new StreamContent(entries, new StreamId(9, 0), new StreamId(0, 0), 7, List.of());
-        var fields = new Content.ExpiringHash(many(KeyType.HASH).held(), Map.of(element(7), FAR));
+        var fields = new Content.ExpiringHash(many(KeyType.HASH).entries(), Map.of(element(7), FAR));
         assertCompleted(key(2, "half-list", FAR, longList()), "rpush", "pexpireat");
         assertCompleted(key(0, "half-stream", DumpedKey.NEVER, stream), "xadd", "xsetid");
         assertCompleted(key(0, "half-fields", DumpedKey.NEVER, fields), "hpexpireat");
@@ -288,7 +288,7 @@ final class KeyLoaderTest {
     }
 
     @Test
-    void aSecondRunKeepsWhatAClientHasAddedToAnUnfinishedKey() throws Exception {
+    void secondRunKeepsClientWritesToUnfinishedKey() throws Exception {
         DumpedKey key = key(0, "half-queue", FAR, longList());
         interruptAt("rpush", key);
         session.require(0, "RPUSH", "half-queue", "new job");
@@ -299,7 +299,7 @@ final class KeyLoaderTest {
     }
 
     @Test
-    void aSecondRunRemovesAnUnfinishedKeyThatHasExpired() throws Exception {
+    void secondRunRemovesExpiredUnfinishedKey() throws Exception {
         interruptAt("rpush", key(0, "half-expired", FAR, longList()));
         session.require(0, "SET", "not-expired", "v");
         List<DumpedKey> keys = List.of(key(0, "half-expired", 1, longList()), key(0, "not-expired", 1, text("v")));
@@ -347,7 +347,7 @@ final class KeyLoaderTest {
     }
 
     @Test
-    void usesOnlyTheConnectionsThatItsUserMayHave() throws Exception {
+    void respectsConnectionLimitOfUser() throws Exception {
         TargetCluster limited = TargetCluster.at(
                 new Address("127.0.0.1", node.plainPort()),
                 new RedisLogin(null, "limited", "secret"),
@@ -361,7 +361,7 @@ final class KeyLoaderTest {
     }
 
     @Test
-    void namesAWrongPassword() {
+    void reportsWrongPassword() {
         CommandFailed failed = assertThrows(
                 CommandFailed.class,
                 () -> TargetCluster.at(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class CutOverSignalTest {
 
     @Test
-    void onlyALineAfterThePromptCounts() throws IOException {
+    void ignoresInputTypedBeforeThePrompt() throws IOException {
         try (PipedOutputStream keyboard = new PipedOutputStream();
                 PipedInputStream input = new PipedInputStream(keyboard, 1 << 16)) {
             CutOverSignal signal = new CutOverSignal(new ImportSettings.CutOverSettings(false, null, false), input);

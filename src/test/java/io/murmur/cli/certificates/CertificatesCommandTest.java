@@ -68,7 +68,7 @@ final class CertificatesCommandTest {
     }
 
     @Test
-    void letsNobodyElseReadKeys() throws IOException {
+    void keyFilesAreReadableOnlyByOwner() throws IOException {
         run("n0=10.0.0.1");
         for (String name : List.of("n0", "authority")) {
             Path key = folder.resolve("tls/" + name + "-key.pem");
@@ -77,7 +77,7 @@ final class CertificatesCommandTest {
     }
 
     @Test
-    void changesNoFileThatIsThere() throws Exception {
+    void doesNotChangeExistingFiles() throws Exception {
         run("n0=10.0.0.1");
         Map<Path, String> before = texts();
         assertEquals(ExitCode.OK, run("n0=10.0.0.7", "n1=10.0.0.2"), err::toString);
@@ -88,7 +88,7 @@ final class CertificatesCommandTest {
     }
 
     @Test
-    void saysWhichHostsACertificateLacksThatIsThere() {
+    void reportsHostsMissingFromExistingCertificate() {
         run("n0=10.0.0.1");
         run("n0=10.0.0.1");
         assertTrue(out.toString().endsWith("n0.pem exists and was not changed\n"), out::toString);
@@ -111,7 +111,7 @@ final class CertificatesCommandTest {
     }
 
     @Test
-    void renewsWhatItHasMade() throws Exception {
+    void renewsCertificatesThatItIssued() throws Exception {
         run("n0=10.0.0.1", "--client", "alice");
         X509Certificate before = certificate("n0");
         new OpenSsl(folder.resolve("tls")).authority("foreign");
@@ -155,7 +155,7 @@ final class CertificatesCommandTest {
     }
 
     @Test
-    void renewsOnlyWhereItHasBeen() {
+    void renewRequiresPreviouslyGeneratedDirectory() {
         assertEquals(ExitCode.FAILURE, run("--renew"));
         assertTrue(err.toString().contains("set --folder to the directory in which this command created the certificates"), err::toString);
         assertEquals(ExitCode.USAGE, run("--renew", "n0=10.0.0.1"));
@@ -176,7 +176,7 @@ final class CertificatesCommandTest {
     }
 
     @Test
-    void refusesHalfOfAPair() throws IOException {
+    void rejectsAuthorityCertificateWithoutKey() throws IOException {
         run("n0=10.0.0.1");
         Files.delete(folder.resolve("tls/authority-key.pem"));
         assertEquals(ExitCode.FAILURE, run("n1=10.0.0.2"));
@@ -186,13 +186,13 @@ final class CertificatesCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"n0", "n0=", "../n0=10.0.0.1", "authority=10.0.0.1", "n0=a b", "=10.0.0.1"})
-    void refusesNamesThatCannotBe(String node) {
+    void rejectsInvalidNodeArguments(String node) {
         assertEquals(ExitCode.USAGE, run(node));
         assertFalse(Files.exists(folder.resolve("tls")));
     }
 
     @Test
-    void asksForWhom() {
+    void requiresAtLeastOneName() {
         assertEquals(ExitCode.USAGE, run());
         assertTrue(err.toString().startsWith("Name at least one node"), err::toString);
     }

@@ -99,7 +99,7 @@ final class LoginOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"%s", "%s\n", "\uFEFF%s\r\n"})
-    void takesPasswordFromAFileAsPeopleSaveIt(String content) throws IOException {
+    void ignoresByteOrderMarkAndNewlineInPasswordFile(String content) throws IOException {
         Path file = Files.writeString(folder.resolve("password"), content.formatted(PASSWORD));
         assertEquals(
                 ExitCode.OK,
@@ -109,20 +109,20 @@ final class LoginOptionsTest {
 
     /// Covers a command that runs on a node's machine, or in its pod, and is given no address.
     @Test
-    void findsTheNodeOfThisMachine() throws Exception {
+    void findsLocalNode() throws Exception {
         Path installed = configuration(Address.parse(address).port());
         LoginOptions login = login(installed, "--user", "ops");
         assertEquals("a", nameOfAnswering(login.target(List.of())));
     }
 
     @Test
-    void looksForOthersWhereNoNodeIsInstalled() throws CommandFailed {
+    void usesDefaultAddressesIfNoNodeIsInstalled() throws CommandFailed {
         LoginOptions.Target target = login(folder.resolve("absent.conf")).target(List.of());
-        assertEquals(List.of(Address.OF_DEV, Address.ofLocalNode()), target.groups());
+        assertEquals(List.of(Address.DEV_NODES, Address.ofLocalNode()), target.groups());
     }
 
     @Test
-    void usesNoLoginOfThisMachineForOtherNodes() throws IOException {
+    void doesNotUseLocalPasswordForRemoteNodes() throws IOException {
         LoginOptions login = login(configuration(7380), "--user", "ops");
         CommandFailed failure =
                 assertThrows(CommandFailed.class, () -> login.target(List.of(Address.parse("db.example.org:7380"))));
@@ -130,7 +130,7 @@ final class LoginOptionsTest {
     }
 
     @Test
-    void namesTheConfigurationThatIsWrong() throws IOException {
+    void errorNamesInvalidConfigurationFile() throws IOException {
         Path installed = Files.writeString(folder.resolve("murmur.conf"), "murmur.node.nmae = n");
         CommandFailed failure =
                 assertThrows(CommandFailed.class, () -> login(installed).target(List.of()));
@@ -161,7 +161,7 @@ final class LoginOptionsTest {
 
     /// Every command that contacts nodes must explain what to do when a node refuses the login.
     @Test
-    void tellsARefusalFromANodeThatIsNotThere() throws IOException {
+    void distinguishesRefusedLoginFromUnreachableNode() throws IOException {
         Path config = Files.writeString(
                 folder.resolve("murmur.conf"), """
                     murmur {
@@ -194,7 +194,7 @@ final class LoginOptionsTest {
     }
 
     @Test
-    void saysWhatIsMissing() {
+    void explainsMissingOrWrongCredentials() {
         assertEquals(ExitCode.FAILURE, run(Map.of()));
         assertTrue(output.contains("answers HTTP 401: This page needs a user and a password"), output);
         assertEquals(ExitCode.FAILURE, run(Map.of(VARIABLE, "wrong"), "--user", "ops"));

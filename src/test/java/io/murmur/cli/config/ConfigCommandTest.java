@@ -50,7 +50,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void acceptsAConfigurationWithWhichANodeStarts() throws Exception {
+    void acceptsValidConfiguration() throws Exception {
         String file = write("");
         assertEquals(ExitCode.OK, run(Map.of(), "check", file), err::toString);
         assertEquals(
@@ -59,7 +59,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void saysWhatTheProtocolOfTheDefaultNamespaceMeans() throws Exception {
+    void explainsProtocolOfDefaultNamespace() throws Exception {
         assertSays("protocol is not set, so it is active: keys have no leader", "");
         assertSays("protocol is active: keys have no leader", "murmur.namespaces.default.protocol = active");
         assertSays("protocol is raft: a leader orders", "murmur.namespaces.default.protocol = raft");
@@ -85,7 +85,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void namesAllMistakesAtOnce() throws Exception {
+    void reportsAllErrorsAtOnce() throws Exception {
         assertEquals(ExitCode.USAGE, run(Map.of(), "check", write("murmur { ports.redis = x, storage.cache = 1 }")));
         assertTrue(err.toString().contains("2 problems"), err::toString);
         assertTrue(err.toString().contains("murmur.ports.redis is \"x\""), err::toString);
@@ -93,7 +93,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void namesCertificateThatIsMissing() throws Exception {
+    void reportsMissingCertificate() throws Exception {
         String tls = "murmur.tls { clients = optional, certificate = n.pem, key = n-key.pem }";
         assertEquals(ExitCode.USAGE, run(Map.of(), "check", write(tls)));
         assertTrue(err.toString().contains("murmur.tls: " + folder + "/n.pem does not exist"), err::toString);
@@ -101,7 +101,7 @@ class ConfigCommandTest {
 
     /// The check finds certificates that a running node would reject, before an operator copies them to the node.
     @Test
-    void refusesCertificatesThatOtherNodesWould() throws Exception {
+    void rejectsCertificatesThatPeersWouldReject() throws Exception {
         TestCertificates authority = new TestCertificates(folder);
         assertEquals("", flaw(authority.issue("right", "127.0.0.1"), authority));
         assertTrue(flaw(authority.issue("host", "10.0.0.2"), authority).contains("is for 10.0.0.2, not for 127.0.0.1"));
@@ -120,7 +120,7 @@ class ConfigCommandTest {
 
     /// Root can read every file, but the service user cannot.
     @Test
-    void saysWhatTheServiceMayNotDo() throws Exception {
+    void reportsMissingPermissionsOfServiceUser() throws Exception {
         String file = write("include file(\"" + Files.createFile(folder.resolve("users.conf")) + "\")");
         Path data = folder.resolve("data");
         Account account = rights -> rights.stream()
@@ -140,7 +140,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void warnsOfPasswordsThatEverybodyCanRead() throws Exception {
+    void warnsOfWorldReadablePasswords() throws Exception {
         String file = write("murmur.access.users.default.password = sesame");
         for (Path each = Path.of(file); each != null && each.startsWith(folder); each = each.getParent()) {
             Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -179,7 +179,7 @@ class ConfigCommandTest {
     }
 
     @Test
-    void printsNothingOfAFileWithUnknownKeys() throws Exception {
+    void printFailsOnUnknownKeys() throws Exception {
         assertEquals(ExitCode.USAGE, run(Map.of(), "print", write("murmur.ports.rediss = 7001")));
         assertEquals("", out.toString());
         assertTrue(err.toString().contains("did you mean murmur.ports.redis?"), err::toString);

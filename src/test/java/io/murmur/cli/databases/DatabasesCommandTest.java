@@ -70,7 +70,7 @@ final class DatabasesCommandTest {
     }
 
     @Test
-    void namesProgramsAndWhatSwitchingOnChanges() {
+    void listsAffectedProgramsAndEffectOfEnabling() {
         views.forEach(view -> view.databases(OFF));
         assertEquals(0, run());
         assertTrue(output.startsWith("Clients can select database 0 only."), output);
@@ -80,7 +80,7 @@ final class DatabasesCommandTest {
     }
 
     @Test
-    void switchesThemOn() {
+    void enablesDatabases() {
         views.getFirst().databases(OFF);
         assertEquals(0, run("--on"), output);
         assertTrue(output.contains("are enabled on all nodes"), output);
@@ -90,7 +90,7 @@ final class DatabasesCommandTest {
     }
 
     @Test
-    void doesNothingWhileANodeIsAway() {
+    void refusesToEnableWhileANodeIsUnreachable() {
         views.forEach(view -> view.databases(OFF));
         views.getFirst().see(2, false, 5_000, "unreachable", "127.0.0.1:" + ports.get(2));
         assertEquals(1, run("--on"));
@@ -99,7 +99,7 @@ final class DatabasesCommandTest {
     }
 
     @Test
-    void doesNothingWhileANodeDoesNotKnowThem() {
+    void refusesToEnableUntilAllNodesAreUpgraded() {
         views.forEach(view -> view.databases(ON));
         views.getFirst().databases(new NodeStatus.Databases(false, false, List.of()));
         assertEquals(1, run("--on"));
@@ -107,7 +107,7 @@ final class DatabasesCommandTest {
     }
 
     @Test
-    void aWebPageCannotSwitchThemOn() throws Exception {
+    void browserRequestCannotEnableDatabases() throws Exception {
         views.getFirst().databases(OFF);
         try (HttpClient browser = HttpClient.newHttpClient()) {
             URI page = URI.create("http://127.0.0.1:" + ports.getFirst() + "/databases");

@@ -81,7 +81,7 @@ final class ExplainCommandTest {
                 3,
                 List.of(
                         new KeyReport.Shown(
-                                FakeNodeView.id(0), object, clock, new Provenance(Provenance.Way.FETCHED, 1_000)),
+                                FakeNodeView.id(0), object, clock, new Provenance(Provenance.Source.FETCHED, 1_000)),
                         new KeyReport.Shown(FakeNodeView.id(1), StoredObject.ABSENT, clock, null)),
                 silent,
                 new TreeMap<>()));
@@ -125,7 +125,7 @@ final class ExplainCommandTest {
     }
 
     @Test
-    void explainsKeysThatHaveLeader() {
+    void explainsRaftKeys() {
         view.know(FakeNodeView.ledKey(Key.of("orders:7"), State.COMPARED));
         assertEquals(0, run("orders:7"));
         for (String part : List.of(
@@ -197,7 +197,7 @@ final class ExplainCommandTest {
     }
 
     @Test
-    void countsElementsThatItOmits() {
+    void countsOmittedElements() {
         List<Sibling> members = new ArrayList<>();
         for (int i = 1; i <= 250; i++) {
             Dot dot = new Dot(DOT.actor(), i);
@@ -230,7 +230,7 @@ final class ExplainCommandTest {
     }
 
     @Test
-    void namesReplicasThatDidNotAnswer() {
+    void reportsUnresponsiveReplicas() {
         know(List.of(FakeNodeView.id(2)));
         assertEquals(1, run("user:1"));
         assertTrue(output.contains("c did not answer"), output);

@@ -180,7 +180,7 @@ final class ImportCommandTest {
     }
 
     @Test
-    void importsAFileAndOverwritesOnlyWhenTold() throws IOException {
+    void importsFileAndOverwritesOnlyOnRequest() throws IOException {
         Path file = saved();
         murmurImport().run(file, "--dry-run").assertEnds(0, "has 9 keys to import", "dry run");
         assertNothingWasWritten();
@@ -197,7 +197,7 @@ final class ImportCommandTest {
     }
 
     @Test
-    void exportsWhatItHasImported() throws IOException {
+    void exportsImportedKeys() throws IOException {
         // This consumer was seen, but never active. Only the format of Redis 7.2 has both times.
         send(redis, "XGROUP CREATECONSUMER stream g idle\nCOPY stream paxos:stream");
         murmurImport().run(saved(), "--use-namespaces").assertEnds(0, "Loaded 10 keys");
@@ -216,7 +216,7 @@ final class ImportCommandTest {
     }
 
     @Test
-    void reportsWhatDoesNotFitBeforeItWrites() throws IOException {
+    void reportsIncompatibleDataBeforeWriting() throws IOException {
         redis.ask("FUNCTION", "LOAD", "#!lua name=mine\nredis.register_function('f', function() return 1 end)");
         send(redis, "SET active:text 1\nRPUSH active:list a\nSETRANGE paxos:large 3000000 x");
         send(redis, "SET " + "k".repeat(5_000) + " v\nRPUSH wide " + "v".repeat(1_100_000));
@@ -246,7 +246,7 @@ final class ImportCommandTest {
     }
 
     @Test
-    void asksForAFileInsteadOfAPipe() {
+    void rejectsInputThatIsNotARegularFile() {
         murmurImport().run("-").assertEnds(2, "Save the data to a file first");
         murmurImport().run("/dev/null").assertEnds(2, "Save the data to a file first");
         murmurImport().run(folder).assertEnds(2, "is not a regular file");
@@ -326,7 +326,7 @@ final class ImportCommandTest {
     }
 
     @Test
-    void doesNotBuildOnEarlierKeysOfTheCluster() throws IOException {
+    void doesNotApplyChangesToPreexistingKeys() throws IOException {
         send(murmur, "RPUSH queue old\nSET unrelated 1");
         murmurImport().run(url, "--cut-over").assertEnds(1, "the cluster has keys");
         murmurImport()
@@ -354,7 +354,7 @@ final class ImportCommandTest {
     }
 
     @Test
-    void scansWherePsyncIsRefused() throws IOException {
+    void fallsBackToScanIfPsyncIsRefused() throws IOException {
         send(redis, "ACL SETUSER reader on >p@ss ~* +@all -@admin -psync");
         String address = "@127.0.0.1:" + server.port();
         murmurImport().run("redis://reader:wrong" + address).assertEnds(1, "refuses the login", "WRONGPASS");
@@ -419,7 +419,7 @@ final class ImportCommandTest {
     }
 
     @Test
-    void findsDatabasesThatInfoDoesNotName() throws IOException {
+    void findsDatabasesMissingFromInfo() throws IOException {
         UnaryOperator<String> secretive =
                 command -> command.replaceFirst("^INFO.*", "INFO none").replace("PSYNC", "NONE");
         try (RewritingProxy proxy = new RewritingProxy(server.port(), secretive)) {
@@ -505,7 +505,7 @@ final class ImportCommandTest {
     }
 
     @Test
-    void exportsAStreamWithTwoEncodingsOnlyWhenToldWhich() throws IOException {
+    void exportRequiresFormatOptionForStreamWithTwoEncodings() throws IOException {
         String add = "XADD edge 1-1 f " + "x".repeat(16_378);
         send(redis, add);
         send(murmur, add);
@@ -549,12 +549,12 @@ final class ImportCommandTest {
     }
 
     @Test
-    void putsAnEarlyErrorIntoTheJson() {
+    void reportsEarlyErrorInJson() {
         murmurImport().run(url.replace("//", "//nobody:wrong@"), "--json").assertEnds(1, "\"error\" : \"Redis at");
     }
 
     @Test
-    void refusesUrlsThatLeadNowhere() {
+    void rejectsUnusableUrls() {
         for (String bad : List.of(url + "/3", "http://127.0.0.1", "redis://127.0.0.1:99999")) {
             murmurImport().run(bad).assertEnds(2, "the URL of Redis cannot be used");
         }

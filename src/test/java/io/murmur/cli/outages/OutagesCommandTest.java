@@ -107,7 +107,7 @@ final class OutagesCommandTest {
 
     /// If writes need a majority of the replicas, clients cannot write on both sides of a network partition.
     @Test
-    void saysThatWritesWithLeaderAreNotCounted() {
+    void saysThatRaftWritesAreNotCounted() {
         views.getFirst().know(FakeNodeView.ledKey(Key.of("orders:7"), State.COMPARED));
         assertEquals(0, run("--address", address), output);
         assertEquals("No node remembers a network partition.\n", output);
@@ -135,7 +135,7 @@ final class OutagesCommandTest {
     }
 
     @Test
-    void namesNodesThatDoNotAnswer() throws Exception {
+    void reportsUnresponsiveNodes() throws Exception {
         views.get(0).see(2, false, 1_000, "none", "127.0.0.1:1");
         assertEquals(1, run("--address", address), output);
         assertSays("c did not report its outages: no node responds at 127.0.0.1:1");

@@ -55,7 +55,7 @@ final class PlanCommandTest {
     }
 
     @Test
-    void sendsActionsAndOnlyLooksWithoutOne() throws IOException {
+    void sendsActionsAndIsReadOnlyWithoutAction() throws IOException {
         for (String line : List.of("", "watch", "join", "leave a b --lost", "zone a x&action=abort", "token")) {
             assertEquals(0, run(line), output);
         }
@@ -66,7 +66,7 @@ final class PlanCommandTest {
     }
 
     @Test
-    void sendsNoWrongCommand() {
+    void doesNotSendInvalidCommands() {
         for (String line :
                 List.of("grow", "lose a", "leave", "commit now", "weight a", "replace a b c", "join --lost")) {
             assertEquals(2, run(line), line);
@@ -75,14 +75,14 @@ final class PlanCommandTest {
     }
 
     @Test
-    void printsJustTheSentenceOfARefusal() {
+    void printsOnlyTheMessageOfARefusal() {
         plans.fails(new PlanRefused("a already holds data"));
         assertEquals(1, run("join a"));
         assertEquals("murmur: Not done: a already holds data.\n", output);
     }
 
     @Test
-    void watchesACommittedPlanAndFailsWithIt() {
+    void watchesCommittedPlanAndFailsIfPlanFails() {
         plans.shows(RUNNING, RUNNING, FakePlans.ended("It is done.", true));
         assertEquals(0, run("commit"));
         assertTrue(output.startsWith("[#####---------------] 2 of 8 moves\n"), output);

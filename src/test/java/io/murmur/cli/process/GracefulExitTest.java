@@ -22,7 +22,7 @@ final class GracefulExitTest {
 
     @Test
     void returnsExitCodeWithoutHalting() throws Exception {
-        assertEquals(7, exit.run(() -> 7, () -> process.say("stopped"), 1_000));
+        assertEquals(7, exit.run(() -> 7, () -> process.printError("stopped"), 1_000));
         process.shutDown();
         assertNull(process.halted);
         assertEquals(List.of(), process.said);
@@ -110,7 +110,7 @@ final class GracefulExitTest {
         }
 
         @Override
-        public void say(String sentence) {
+        public void printError(String sentence) {
             said.add(sentence);
         }
 

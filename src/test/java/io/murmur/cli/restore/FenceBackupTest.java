@@ -40,7 +40,7 @@ final class FenceBackupTest {
     private Path folder;
 
     @Test
-    void restoresFencesAndLowersNone() throws Exception {
+    void restoresFencesAndNeverLowersThem() throws Exception {
         try (TargetNode source = new TargetNode(folder.resolve("source"));
                 TargetSession client = source.cluster(source.plainPort()).session()) {
             backUpTwice(source, client);
@@ -102,7 +102,7 @@ final class FenceBackupTest {
             client.require(0, "KV.FENCE", 78, "GET", prefix + "raised");
             client.require(0, "KV.UNFENCE", prefix + "removed");
         }
-        for (Layout.Space space :
+        for (Layout.Namespace space :
                 Layout.of(client.require(0, "KV.BACKUP", "LAYOUT")).namespaces()) {
             for (long group : space.groups()) {
                 client.require(0, "KV.BACKUP", "RAISE", group, AHEAD);

@@ -145,7 +145,7 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void restoresEverythingAndOverwritesOnlyWhenTold() throws Exception {
+    void restoresEverythingAndOverwritesOnlyOnRequest() throws Exception {
         Content value = new Content.Text(Value.of("old"));
         backUp(
                 List.of("user added on nopass ~a* resetchannels +get", "user changed off resetchannels -@all"),
@@ -183,7 +183,7 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void removesNoPassword() throws Exception {
+    void doesNotRemovePasswords() throws Exception {
         backUp(List.of("user guarded on nopass ~* resetchannels +@all"), List.of(), 0);
         ask("ACL", "SETUSER", "guarded", "on", ">secret");
         String before = users();
@@ -192,7 +192,7 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void asksForANameIfTheNewestBackupMayBeTheWrongOne() throws Exception {
+    void requiresBackupNameIfNewestMayBeWrong() throws Exception {
         String wanted = backUp(text("chosen", "production")).name();
         backUp();
         assertSays("--backup " + wanted, restore(ExitCode.USAGE));
@@ -253,7 +253,7 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void reportsWhatDoesNotFitBeforeItWrites() throws Exception {
+    void reportsIncompatibleKeysBeforeWriting() throws Exception {
         backUp(
                 text("active:fits", "a"),
                 key(Key.of("active:list"), DumpedKey.NEVER, new Content.Items(List.of(Value.of("x")))));
@@ -329,7 +329,7 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void keepsFencingTokensGrowing() throws Exception {
+    void keepsFencingTokensIncreasing() throws Exception {
         List<String> locks = List.of("lock", "spread:lock", "paxos:lock");
         backUp(List.of(), List.of(), FAR * 1000, text("fenced", "a"));
         restore(ExitCode.OK, "--dry-run");
@@ -353,7 +353,7 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void refusesClocksThatAreBehindWhereCountersCannotBeRaised() {
+    void failsIfClocksAreBehindAndCountersCannotBeRaised() {
         CommandFailed failed = assertThrows(
                 CommandFailed.class,
                 () -> TokenRestore.awaitClocks(
@@ -384,7 +384,7 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void namesTheKeysThatExistAndDiffer() throws Exception {
+    void listsExistingKeysThatDiffer() throws Exception {
         backUp(text("kept-equal", "a"), text("kept-type", "a"), text("paxos:kept", "a"), text("active:kept", "a"));
         ask("SET", "kept-equal", "a");
         ask("RPUSH", "kept-type", "a");
@@ -409,7 +409,7 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void needsNoNamespaceThatHasNothingToRestore() throws Exception {
+    void doesNotRequireNamespaceWithNothingToRestore() throws Exception {
         var unused = new ClusterState.Namespace("unused", "raft", List.of("unused", "protocol=raft"));
         try (Archive archive = new ArchiveOptions(Map.of()).opener().openOrCreate(directory.toString());
                 BackupWriter writer = archive.begin(clusterId)) {

@@ -78,7 +78,7 @@ final class EncryptedStatusTest {
     }
 
     @Test
-    void takesPlaceAndCertificatesFromConfiguration() throws IOException {
+    void readsAddressAndCertificatesFromConfiguration() throws IOException {
         open(TlsMode.REQUIRED);
         Path config = Files.writeString(folder.resolve("murmur.conf"), """
             murmur {
@@ -94,7 +94,7 @@ final class EncryptedStatusTest {
     }
 
     @Test
-    void saysWhatIsMissing() throws IOException {
+    void explainsMissingTlsOptions() throws IOException {
         open(TlsMode.OFF);
         String advice = "it ends plain connections; if it speaks TLS, add --authorities FILE";
         assertEquals(1, run(new StatusCommand(Map.of()), "--timeout=1m", address()));
@@ -109,7 +109,7 @@ final class EncryptedStatusTest {
     }
 
     @Test
-    void saysWhatIsTooMuch() throws IOException {
+    void explainsUnnecessaryTlsOptions() throws IOException {
         open(TlsMode.OFF);
         String authorities = "--authorities=" + folder.resolve("authorities.pem");
         String plain = "--address=127.0.0.1:" + servers.open(new FakeNodeView(0));

@@ -75,7 +75,7 @@ final class StatusCommandTest {
 
     /// Without `--address`, the command tries the nodes of `murmur dev` first, then the node of this machine.
     @Test
-    void triesNextAddressesIfNoneAnswers() throws IOException {
+    void triesNextAddressesIfNoNodeResponds() throws IOException {
         List<Address> dev = List.of(new Address("127.0.0.1", freePort()), new Address("127.0.0.1", freePort()));
         List<Address> node = List.of(new Address("127.0.0.1", ports.get(1)));
         try (StatusQuery query =
@@ -141,7 +141,7 @@ final class StatusCommandTest {
     }
 
     @Test
-    void givesUpAfterTimeout() throws IOException {
+    void failsAfterTimeout() throws IOException {
         try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + mute.getLocalPort();
             assertEquals(1, run("--timeout", "100ms", "--address", address));
@@ -150,7 +150,7 @@ final class StatusCommandTest {
     }
 
     @Test
-    void saysThatARedisPortIsTheWrongOne() throws Exception {
+    void explainsThatAddressIsARedisPort() throws Exception {
         try (ServerSocket redis = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread server = Thread.startVirtualThread(() -> {
                 try (Socket client = redis.accept()) {
@@ -171,7 +171,7 @@ final class StatusCommandTest {
     }
 
     @Test
-    void reportsUnexpectedHttpAnswers() throws IOException {
+    void reportsUnexpectedHttpResponses() throws IOException {
         views.get(0).breakKeys();
         String address = "127.0.0.1:" + ports.get(0);
         assertEquals(1, run(PATIENCE, "--address", address));

@@ -28,16 +28,16 @@ final class StatusTextTest {
 
     @Test
     void showsHealthyCluster() throws IOException {
-        ClusterPicture picture = picture(told(a), told(b), told(c));
+        ClusterOverview picture = picture(told(a), told(b), told(c));
         assertGolden("healthy.txt", StatusText.text(picture));
         assertTrue(picture.isHealthy());
     }
 
     @Test
-    void callsNoClusterHealthyThatLacksTheReplicasOfALostNode() throws IOException {
+    void clusterIsUnhealthyWhileReplicasOfLostNodeAreMissing() throws IOException {
         a.declareLost(2);
         b.declareLost(2);
-        ClusterPicture picture = picture(told(a), told(b));
+        ClusterOverview picture = picture(told(a), told(b));
         assertFalse(picture.isHealthy());
         String text = StatusText.text(picture);
         assertTrue(text.contains("16 partitions lack the replica of a lost node"), text);
@@ -48,7 +48,7 @@ final class StatusTextTest {
     void showsNodeThatDoesNotAnswer() throws IOException {
         a.see(2, false, 12_300, "unreachable", SERVER_OF_C);
         b.see(2, false, 11_600, "down", SERVER_OF_C);
-        ClusterPicture picture = picture(told(a), told(b), silent(2));
+        ClusterOverview picture = picture(told(a), told(b), silent(2));
         assertGolden("one-away.txt", StatusText.text(picture));
         assertFalse(picture.isHealthy());
     }
@@ -69,8 +69,8 @@ final class StatusTextTest {
         assertGolden("heard.txt", StatusText.text(picture(told(a), told(b), silent(2))));
     }
 
-    private static NodeStatus.Heard heard(double age, long operations, Map<String, Double> roundTrips) {
-        return new NodeStatus.Heard(age, operations, 2, 11L << 30, 7, 1, "0123456789abcdef", roundTrips);
+    private static NodeStatus.GossipReport heard(double age, long operations, Map<String, Double> roundTrips) {
+        return new NodeStatus.GossipReport(age, operations, 2, 11L << 30, 7, 1, "0123456789abcdef", roundTrips);
     }
 
     /// Node a reaches no other node. Node b does not reach a. Node c sees both as reachable.
@@ -109,14 +109,14 @@ final class StatusTextTest {
     }
 
     @Test
-    void saysWhatIsWrongWithCertificates() throws IOException {
+    void reportsCertificateProblems() throws IOException {
         b.have(new NodeStatus.Certificates(-5, List.of("n.pem is for others"), List.of("ca.pem expires soon")));
         String text = StatusText.text(picture(told(a), told(b), told(c)));
         assertTrue(text.contains("! b: n.pem is for others\n! b: ca.pem expires soon\n"), text);
     }
 
     @Test
-    void namesProgramsThatSelectedADatabaseWhichIsOff() throws IOException {
+    void listsProgramsThatSelectedADisabledDatabase() throws IOException {
         NodeStatus.RefusedProgram shop = new NodeStatus.RefusedProgram("10.0.0.17", "app", "phpredis 6.0.2", 1, 12, 3);
         NodeStatus.RefusedProgram nameless = new NodeStatus.RefusedProgram("10.0.0.18", "default", "", 2, 1, 9);
         a.databases(new NodeStatus.Databases(false, true, List.of(shop)));
@@ -163,21 +163,21 @@ final class StatusTextTest {
         assertTrue(document.contains("\"placementEpoch\" : 7"), document);
     }
 
-    private static Answer told(FakeNodeView view) {
+    private static StatusResult told(FakeNodeView view) {
         NodeStatus status = view.status();
         int index = FakeNodeView.NAMES.indexOf(status.node().name());
-        return new Answer.Told(server(index), status);
+        return new StatusResult.Received(server(index), status);
     }
 
-    private static Answer silent(int node) {
-        return new Answer.Silent(server(node), "connection refused", false);
+    private static StatusResult silent(int node) {
+        return new StatusResult.Failed(server(node), "connection refused", false);
     }
 
     private static Address server(int node) {
         return new Address("127.0.0.1", 7101 + node);
     }
 
-    private static ClusterPicture picture(Answer... answers) {
-        return ClusterPicture.of(new ArrayList<>(List.of(answers)), List.of());
+    private static ClusterOverview picture(StatusResult... answers) {
+        return ClusterOverview.of(new ArrayList<>(List.of(answers)), List.of());
     }
 }

@@ -85,7 +85,7 @@ final class TransactionsCommandTest {
     }
 
     @Test
-    void resolvesOnlyThoseOfTheNamedNode() {
+    void resolvesOnlyTransactionsOfNamedNode() {
         transactions.block(B, "bank", 3_000, Resolution.COMMITTED);
         transactions.block(B, "bank", 2_000, Resolution.ABORTED);
         transactions.block(FakeNodeView.id(2), "bank", 1_000, Resolution.COMMITTED);
@@ -100,7 +100,7 @@ final class TransactionsCommandTest {
     }
 
     @Test
-    void namesNoOutcomeForOneThatHadEnded() {
+    void showsNoOutcomeForAlreadyEndedTransaction() {
         transactions.block(B, "bank", 3_000, Resolution.ENDED);
 
         assertEquals(0, run("--resolve", "b"), output);
@@ -113,7 +113,7 @@ final class TransactionsCommandTest {
     }
 
     @Test
-    void failsIfOneStaysUndecided() {
+    void failsIfATransactionStaysUndecided() {
         transactions.block(B, "bank", 3_000, Resolution.COMMITTED);
         transactions.block(B, "bank", 2_000, Resolution.UNDECIDED);
         assertEquals(1, run("--resolve", "b"));
@@ -139,7 +139,7 @@ final class TransactionsCommandTest {
     }
 
     @Test
-    void saysThatNoneIsBlocked() {
+    void reportsThatNoTransactionIsBlocked() {
         assertEquals(0, run());
         assertEquals("No transaction is blocked.\n", output);
         assertEquals(0, run("--resolve", "b"));
@@ -147,7 +147,7 @@ final class TransactionsCommandTest {
     }
 
     @Test
-    void givesItsAdviceOnceAtARedisPort() throws Exception {
+    void printsAdviceOnceIfAddressIsARedisPort() throws Exception {
         try (ServerSocket redis = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread server = Thread.startVirtualThread(() -> answerLikeRedis(redis));
             port = redis.getLocalPort();

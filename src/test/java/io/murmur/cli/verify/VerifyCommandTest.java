@@ -143,7 +143,7 @@ final class VerifyCommandTest {
     }
 
     @Test
-    void continuesUntilAllRowsWithLeaderAreCompared() {
+    void continuesUntilAllRaftRowsAreCompared() {
         view.audit(report(Verdict.AGREED, List.of(), List.of()));
         view.compare(FakeNodeView.ledPartition(3, false, State.COMPARED));
         view.finishAfter(3);
@@ -152,7 +152,7 @@ final class VerifyCommandTest {
     }
 
     @Test
-    void namesDifferingKeysThatHaveLeader() {
+    void namesDifferingRaftKeys() {
         view.audit(report(Verdict.AGREED, List.of(), List.of()));
         view.compare(FakeNodeView.ledPartition(3, false, State.COMPARED));
         assertEquals(0, run("--range", "3"));
@@ -171,7 +171,7 @@ final class VerifyCommandTest {
     }
 
     @Test
-    void reportsPaxosNamespacesApart() {
+    void reportsPaxosNamespacesSeparately() {
         view.audit(report(Verdict.AGREED, List.of(), List.of()));
         view.compare(
                 FakeNodeView.ledPartition(3, false, State.COMPARED),
@@ -191,7 +191,7 @@ final class VerifyCommandTest {
     }
 
     @Test
-    void namesSilentNodesOnlyOnce() {
+    void reportsUnresponsiveNodesOnlyOnce() {
         view.audit(new AuditReport(
                 List.of(new AuditReport.Partition(
                         3, Verdict.INCOMPLETE, List.of(), List.of(), List.of(), new AuditReport.Counts(0, 0, 0))),

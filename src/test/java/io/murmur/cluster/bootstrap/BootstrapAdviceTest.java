@@ -65,7 +65,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aCopiedDataDirectoryIsEmptied() {
+    void advisesEmptyingCopiedDataDirectory() {
         startAll();
         cluster.start("c", 0xB1, TERMS);
         cluster.settle();
@@ -75,7 +75,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void twoNodesOfOneNameGetDifferentOnes() {
+    void advisesRenamingNodesWithSameName() {
         cluster.start("a", 0xA1, TERMS);
         cluster.start("b", 0xB1, TERMS);
         cluster.deliverAll();
@@ -89,7 +89,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aWrongAddressIsCorrected() {
+    void advisesCorrectingWrongAddress() {
         cluster.start("a", 0xA1, TERMS);
         cluster.startAt("b", "c", 0xC1, TERMS, BootstrapRecord.blank("c", new NodeId(0xC1)));
         cluster.settle();
@@ -101,7 +101,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aWrongNameAtARightAddressIsCorrected() {
+    void advisesCorrectingWrongNameAtRightAddress() {
         cluster.start("a", 0xA1, TERMS);
         cluster.start("b", 0xB1, TERMS);
         cluster.startAt("c", "b", 0xC1, TERMS, BootstrapRecord.blank("b", new NodeId(0xC1)));
@@ -112,7 +112,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void differentSettingsAreMadeTheSame() {
+    void advisesAligningDifferentSettings() {
         startAll();
         cluster.start("b", 0xB1, new ClusterTerms(TERMS.nodes(), List.of(), 3, 4, "w=2"));
         cluster.settle();
@@ -122,7 +122,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aProposerThatLostItsDataDirectoryGetsItBack() {
+    void advisesRestoringLostDataDirectoryOfProposer() {
         startAll();
         voteOnly();
         BootstrapRecord lost = cluster.recordOf("a");
@@ -134,7 +134,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void votersForAClusterThatIsGoneAreEmptied() {
+    void advisesEmptyingNodesThatVotedForLostCluster() {
         startAll();
         voteOnly();
         cluster.start("a", 0xA2, TERMS);
@@ -151,7 +151,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aProposerThatWasPutBackGetsTheNewerState() {
+    void advisesNewerStateForProposerRestoredFromOldCopy() {
         startAll();
         voteOnly();
         BootstrapRecord newer = cluster.recordOf("a");
@@ -163,7 +163,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aMemberThatWasPutBackBeforeItsVoteGetsTheNewerState() {
+    void advisesNewerStateForMemberRestoredToBeforeItsVote() {
         startAll();
         voteOnly();
         BootstrapRecord older = cluster.recordOf("c");
@@ -180,7 +180,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aBlankDataDirectoryGivesWayToTheOneOfTheCluster() {
+    void advisesReplacingBlankDataDirectoryWithOriginal() {
         FormedCluster formed = formAll();
         BootstrapRecord lost = cluster.recordOf("b");
         cluster.start("b", 0xB2, TERMS);
@@ -199,7 +199,7 @@ class BootstrapAdviceTest {
     /// All nodes but one were lost. The remaining node has a blank data directory too, but it remembers the
     /// cluster.
     @Test
-    void aClusterThatABlankNodeHasSeenIsStartedOrForgotten() {
+    void advisesStartingOrForgettingClusterSeenByBlankNode() {
         FormedCluster formed = formAll();
         List<BootstrapRecord> kept = List.of(cluster.recordOf("a"), cluster.recordOf("c"));
         cluster.start("b", 0xB2, TERMS);
@@ -223,7 +223,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aFurtherNodeIsStoppedOrNamesItsOwnCluster() {
+    void advisesStoppingOrReconfiguringExtraNode() {
         FormedCluster formed = formAll();
         cluster.start("d", 0xD1, BootstrapHarness.terms("a", "b", "c", "d"));
         cluster.settle();
@@ -236,7 +236,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void theDataDirectoryOfAnotherNodeIsGivenBackOrTheNameCorrected() {
+    void advisesReturningForeignDataDirectoryOrCorrectingName() {
         FormedCluster formed = formAll();
         BootstrapRecord ofB = cluster.recordOf("b");
         BootstrapRecord ofC = cluster.recordOf("c");
@@ -252,7 +252,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aNodeListOfAnotherClusterIsCorrectedOrGetsItsOwnDataDirectory() {
+    void advisesCorrectingForeignNodeListOrDataDirectory() {
         FormedCluster formed = formAll();
         BootstrapRecord record = cluster.recordOf("b");
         cluster.start("b", 0xB1, BootstrapHarness.terms("b", "x"), record);
@@ -266,7 +266,7 @@ class BootstrapAdviceTest {
     }
 
     @Test
-    void aNodeMissingInItsOwnListIsNamedThere() {
+    void advisesAddingNodeToItsOwnNodeList() {
         startAll();
         cluster.start("c", 0xC1, BootstrapHarness.terms("a", "b"));
         assertAdvised("c", "murmur.node.name is c, which is not among murmur.cluster.nodes");

@@ -39,7 +39,7 @@ class BootstrapDeciderTest {
     }
 
     @Test
-    void formsOnceAllHaveAnswered() {
+    void formsClusterOnceAllNodesHaveReplied() {
         startAll();
         cluster.settle();
         FormedCluster formed = clusterOf("a");
@@ -103,7 +103,7 @@ class BootstrapDeciderTest {
     }
 
     @Test
-    void ignoresAnswersOfOtherRounds() {
+    void ignoresRepliesFromOtherRounds() {
         cluster.start("a", 0xA1, BootstrapHarness.terms("a", "b"));
         long round = cluster.roundOf("a");
         cluster.tell("a", blank("b", "b", 0xB1, round + 2));
@@ -211,7 +211,7 @@ class BootstrapDeciderTest {
 
     private static BootstrapCommand asked(String name, long node) {
         Introduction from = new Introduction(name, new NodeId(node), 7, 1);
-        return new BootstrapCommand.Asked(0, new BootstrapMessage.Question("a", from, 5, false, "b:1"));
+        return new BootstrapCommand.Asked(0, new BootstrapMessage.Request("a", from, 5, false, "b:1"));
     }
 
     @Test
@@ -223,7 +223,7 @@ class BootstrapDeciderTest {
     }
 
     @Test
-    void namesTheSettingAndBothValuesOfADifference() {
+    void reportsDifferingSettingWithBothValues() {
         assertDifference(
                 BootstrapHarness.terms("a", "b", "d"),
                 "murmur.cluster.nodes is [a, b, d] here, but [a, b, c] on node a");
@@ -348,7 +348,7 @@ class BootstrapDeciderTest {
     }
 
     @Test
-    void aMemberSendsNoMoreQuestions() {
+    void memberSendsNoFurtherRequests() {
         startAll();
         cluster.settle();
         cluster.delivered();

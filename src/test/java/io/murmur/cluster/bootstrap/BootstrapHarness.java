@@ -34,7 +34,7 @@ final class BootstrapHarness {
         private BootstrapState state;
         private @Nullable BootstrapStatus published;
 
-        private Inhabitant(QuestionSender asker, ClusterTerms terms, BootstrapRecord record, Random random) {
+        private Inhabitant(RequestSender asker, ClusterTerms terms, BootstrapRecord record, Random random) {
             this.self = asker.self();
             this.terms = terms;
             this.decider = new BootstrapDecider(asker, terms, LIMITS, random, Safeguards.ALL);
@@ -66,7 +66,7 @@ final class BootstrapHarness {
     /// Starts a process at the configured address of the node `address`. The process may use a different name.
     void startAt(String address, String name, long dataDirectory, ClusterTerms terms, BootstrapRecord record) {
         Introduction self = new Introduction(name, new NodeId(dataDirectory), 7, random.nextLong());
-        nodes.put(address, new Inhabitant(new QuestionSender(self, address), terms, record, random));
+        nodes.put(address, new Inhabitant(new RequestSender(self, address), terms, record, random));
         tell(address, new BootstrapCommand.Start());
     }
 
@@ -111,7 +111,7 @@ final class BootstrapHarness {
         }
         delivered.add(queued);
         switch (queued.message()) {
-            case BootstrapMessage.Question question -> {
+            case BootstrapMessage.Request question -> {
                 int asker = nodes.headMap(question.replyTo()).size();
                 tell(queued.to(), new BootstrapCommand.Asked(asker, question));
             }
@@ -140,7 +140,7 @@ final class BootstrapHarness {
     private void run(String name, Inhabitant node, List<Output<BootstrapMessage.Answer>> outputs) {
         for (Output<BootstrapMessage.Answer> output : outputs) {
             switch (output) {
-                case Output.Send<BootstrapMessage.Answer>(var to, BootstrapMessage.Question question, _) ->
+                case Output.Send<BootstrapMessage.Answer>(var to, BootstrapMessage.Request question, _) ->
                     messages.add(new QueuedMessage(name, node.terms.nameAt(to), question));
                 case Output.Answer<BootstrapMessage.Answer>(var place, var answer) ->
                     messages.add(

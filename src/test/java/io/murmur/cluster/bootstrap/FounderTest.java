@@ -51,7 +51,7 @@ final class FounderTest {
         Blank(String name, String address, Safeguards safeguards) {
             var self = new Introduction(name, new NodeId(9), 7, 7);
             decider = new BootstrapDecider(
-                    new QuestionSender(self, address),
+                    new RequestSender(self, address),
                     new ClusterTerms(List.of(name), List.of(), 1, 4, "w=1"),
                     new BootstrapLimits(100, 1_000, WAIT_MILLIS),
                     new Random(1),
@@ -129,7 +129,7 @@ final class FounderTest {
     }
 
     @Test
-    void aNewSingleNodeFormsItsClusterWhenNobodyHasCalled() {
+    void newSingleNodeFormsClusterIfNoMemberContactsIt() {
         Blank node = new Blank();
         node.pass(WAIT_MILLIS - 1);
         assertFalse(node.hasFormed());
@@ -138,7 +138,7 @@ final class FounderTest {
     }
 
     @Test
-    void aWipedFounderThatIsCalledFormsNoClusterEvenWhenTheCallsEnd() {
+    void wipedFounderNeverFormsClusterOnceContacted() {
         Blank node = new Blank();
         node.isCalledBy(GROWN);
         node.pass(10 * WAIT_MILLIS);
@@ -147,15 +147,15 @@ final class FounderTest {
     }
 
     @Test
-    void withoutTheSafeguardItFormsASecondClusterAndKeepsServing() {
-        Blank node = new Blank("n1", "one:1", Safeguards.without(Safeguard.FOUNDER_HEEDS_MEMBERS));
+    void wipedFounderFormsSecondClusterWithoutSafeguard() {
+        Blank node = new Blank("n1", "one:1", Safeguards.without(Safeguard.FOUNDER_WAITS_FOR_MEMBERS));
         node.isCalledBy(GROWN);
         assertTrue(node.hasFormed());
         assertFalse(node.isStopped());
     }
 
     @Test
-    void aFounderThatWasDeclaredLostIsStillCalledAndToldWhatComesNext() {
+    void founderDeclaredLostIsStillContactedAndGetsAdvice() {
         assertNull(Founders.addressOfLost(GROWN));
         for (String heir : List.of("n1", "")) {
             assertEquals("one:1", Founders.addressOfLost(withLostFounder(heir)));
@@ -168,7 +168,7 @@ final class FounderTest {
     }
 
     @Test
-    void callsThatCannotBeAnsweredProlongTheWait() {
+    void incompleteContactAttemptsExtendTheWait() {
         for (BootstrapCommand call :
                 List.of(new BootstrapCommand.CallRefused(), new BootstrapCommand.Called(GROWN.cluster(), "two:1"))) {
             Blank node = new Blank();
@@ -182,7 +182,7 @@ final class FounderTest {
     }
 
     @Test
-    void aClusterWithoutItsNameDoesNotHoldUpANewNode() {
+    void clusterThatDoesNotListNewNodeDoesNotDelayIt() {
         Blank node = new Blank("other", "one:1", Safeguards.ALL);
         for (int second = 0; second < 6; second++) {
             node.isCalledBy(GROWN);
@@ -192,7 +192,7 @@ final class FounderTest {
     }
 
     @Test
-    void aFounderThatWasCutOffStopsWhenAMemberReachesIt() {
+    void isolatedFounderStopsWhenMemberReachesIt() {
         for (FormedCluster old : List.of(GROWN, withLostFounder("n1"))) {
             Blank node = new Blank();
             node.pass(WAIT_MILLIS);
@@ -202,7 +202,7 @@ final class FounderTest {
     }
 
     @Test
-    void aClusterAtAnotherAddressIsNotStoppedByAMisdirectedCall() {
+    void misdirectedContactDoesNotStopClusterAtAnotherAddress() {
         Blank node = new Blank("n1", "elsewhere:1", Safeguards.ALL);
         node.pass(WAIT_MILLIS);
         node.isCalledBy(GROWN);
@@ -210,7 +210,7 @@ final class FounderTest {
     }
 
     @Test
-    void aClusterThatHasGrownItselfIsNotStopped() {
+    void newClusterWithSeveralMembersIsNotStopped() {
         Blank node = new Blank();
         node.pass(WAIT_MILLIS);
         FormedCluster own = assertInstanceOf(BootstrapPhase.Member.class, node.state.phase())
@@ -222,7 +222,7 @@ final class FounderTest {
     }
 
     @Test
-    void theAdviceNamesAllMembersOnceThereAreOthers() {
+    void adviceListsAllMembersOnceClusterHasGrown() {
         assertFalse(Founders.wouldFormAlone(ALONE, "n1", FIRST));
         assertFalse(Founders.wouldFormAlone(ALONE, "n2", GROWN));
         assertTrue(Founders.wouldFormAlone(ALONE, "n1", GROWN));

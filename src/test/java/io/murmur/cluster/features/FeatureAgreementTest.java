@@ -12,14 +12,14 @@ class FeatureAgreementTest {
 
     private static final NodeId BEE = new NodeId(2);
     private static final NodeId CAT = new NodeId(3);
-    private static final LevelTold NEW = new LevelTold(1, 0, false);
+    private static final LevelAnnouncement NEW = new LevelAnnouncement(1, 0, false);
 
     private final FeatureAgreement agreement = new FeatureAgreement(List.of(BEE, CAT), 0, false, Feature.OWN_LEVEL);
 
     @Test
     void usesANewLevelOnlyWhenAllDataDirectoriesHaveIt() {
         FeatureAgreement upgraded = new FeatureAgreement(List.of(BEE, CAT), 9, false, 9);
-        LevelTold old = new LevelTold(9, 9, false);
+        LevelAnnouncement old = new LevelAnnouncement(9, 9, false);
         upgraded.supports(BEE, 1, new LevelSupported(10));
         upgraded.told(BEE, 1, old);
         upgraded.told(CAT, 1, old);
@@ -30,12 +30,12 @@ class FeatureAgreementTest {
         upgraded.told(CAT, 2, old);
         assertEquals(9, upgraded.supportedByAll(), "BEE was rolled back");
 
-        upgraded.told(BEE, 3, new LevelTold(10, 9, false));
+        upgraded.told(BEE, 3, new LevelAnnouncement(10, 9, false));
         assertEquals(10, upgraded.supportedByAll());
         assertEquals(old, upgraded.own());
         upgraded.directoryRaised(10);
-        assertEquals(new LevelTold(10, 9, false), upgraded.own(), "CAT has not raised its directory");
-        upgraded.told(CAT, 2, new LevelTold(10, 9, false));
+        assertEquals(new LevelAnnouncement(10, 9, false), upgraded.own(), "CAT has not raised its directory");
+        upgraded.told(CAT, 2, new LevelAnnouncement(10, 9, false));
         assertEquals(10, upgraded.common());
     }
 
@@ -53,7 +53,7 @@ class FeatureAgreementTest {
         assertFalse(agreement.has(Feature.LARGE_VALUES));
         agreement.told(CAT, 8, NEW);
         assertTrue(agreement.has(Feature.LARGE_VALUES));
-        assertEquals(new LevelTold(Feature.OWN_LEVEL, 1, false), agreement.own());
+        assertEquals(new LevelAnnouncement(Feature.OWN_LEVEL, 1, false), agreement.own());
     }
 
     @Test
@@ -64,7 +64,7 @@ class FeatureAgreementTest {
     @Test
     void aProcessWithoutALevelCountsAsTheFirstRelease() {
         agreement.told(BEE, 7, NEW);
-        agreement.greeted(BEE, 9);
+        agreement.onHeartbeat(BEE, 9);
         agreement.told(CAT, 8, NEW);
         assertFalse(agreement.has(Feature.LARGE_VALUES), "BEE went back to the first release before all were new");
     }
@@ -72,7 +72,7 @@ class FeatureAgreementTest {
     @Test
     void aHeartbeatWithoutALevelKeepsTheLevelOfTheProcess() {
         agreement.told(BEE, 7, NEW);
-        agreement.greeted(BEE, 7);
+        agreement.onHeartbeat(BEE, 7);
         agreement.told(CAT, 8, NEW);
         assertTrue(agreement.has(Feature.LARGE_VALUES));
     }
@@ -80,61 +80,61 @@ class FeatureAgreementTest {
     @Test
     void keepsAnEnabledFeatureAfterARestart() {
         FeatureAgreement restarted = new FeatureAgreement(List.of(BEE, CAT), 1, false, Feature.OWN_LEVEL);
-        restarted.greeted(BEE, 7);
+        restarted.onHeartbeat(BEE, 7);
         assertTrue(restarted.has(Feature.LARGE_VALUES));
     }
 
     @Test
     void learnsFromAPeerThatAFeatureIsEnabled() {
-        agreement.told(BEE, 7, new LevelTold(1, 1, false));
+        agreement.told(BEE, 7, new LevelAnnouncement(1, 1, false));
         assertTrue(agreement.has(Feature.LARGE_VALUES), "CAT was a part of it, or BEE would not say so");
     }
 
     @Test
     void switchesDatabasesOnOnlyWhenAllMembersSupportThem() {
-        agreement.told(BEE, 7, new LevelTold(2, 0, false));
+        agreement.told(BEE, 7, new LevelAnnouncement(2, 0, false));
         agreement.told(CAT, 8, NEW);
         assertFalse(agreement.switchDatabasesOn());
-        agreement.told(CAT, 9, new LevelTold(2, 0, false));
+        agreement.told(CAT, 9, new LevelAnnouncement(2, 0, false));
         assertFalse(agreement.hasDatabases(), "nobody has switched them on");
         assertTrue(agreement.switchDatabasesOn());
-        assertEquals(new LevelTold(Feature.OWN_LEVEL, 2, true), agreement.own());
+        assertEquals(new LevelAnnouncement(Feature.OWN_LEVEL, 2, true), agreement.own());
     }
 
     @Test
     void learnsFromAPeerThatDatabasesAreSwitchedOn() {
-        agreement.told(BEE, 7, new LevelTold(2, 2, true));
+        agreement.told(BEE, 7, new LevelAnnouncement(2, 2, true));
         assertTrue(agreement.hasDatabases());
         assertTrue(new FeatureAgreement(List.of(BEE, CAT), 2, true, Feature.OWN_LEVEL).hasDatabases());
     }
 
     @Test
-    void ignoresNodesThatAreNoMembers() {
-        agreement.told(new NodeId(9), 7, new LevelTold(1, 1, false));
+    void ignoresNonMembers() {
+        agreement.told(new NodeId(9), 7, new LevelAnnouncement(1, 1, false));
         assertFalse(agreement.has(Feature.LARGE_VALUES));
     }
 
     @Test
     void admitsOnlyNodesThatHaveTheFeaturesInUse() {
         NodeId applicant = new NodeId(9);
-        agreement.told(BEE, 7, new LevelTold(3, 3, false));
+        agreement.told(BEE, 7, new LevelAnnouncement(3, 3, false));
         assertTrue(agreement.admits(applicant), "a released node does not report its level");
-        agreement.told(BEE, 8, new LevelTold(6, 6, false));
+        agreement.told(BEE, 8, new LevelAnnouncement(6, 6, false));
         assertFalse(agreement.admits(applicant));
-        agreement.applied(applicant, new LevelTold(5, 0, false));
+        agreement.applied(applicant, new LevelAnnouncement(5, 0, false));
         assertFalse(agreement.admits(applicant));
-        agreement.applied(applicant, LevelTold.OF_APPLICANT);
+        agreement.applied(applicant, LevelAnnouncement.OF_APPLICANT);
         assertTrue(agreement.admits(applicant));
     }
 
     @Test
-    void findsAMemberThatWentBackToAnEarlierRelease() {
-        agreement.told(CAT, 7, new LevelTold(3, 3, false));
+    void detectsDowngradedMember() {
+        agreement.told(CAT, 7, new LevelAnnouncement(3, 3, false));
         assertFalse(agreement.isOutdated(CAT), "a rolling upgrade");
-        agreement.told(CAT, 8, new LevelTold(6, 6, false));
-        agreement.told(CAT, 9, new LevelTold(3, 6, false));
+        agreement.told(CAT, 8, new LevelAnnouncement(6, 6, false));
+        agreement.told(CAT, 9, new LevelAnnouncement(3, 6, false));
         assertTrue(agreement.isOutdated(CAT));
-        agreement.greeted(CAT, 10);
+        agreement.onHeartbeat(CAT, 10);
         assertFalse(agreement.isOutdated(CAT), "another process");
     }
 }

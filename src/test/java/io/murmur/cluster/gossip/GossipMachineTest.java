@@ -52,7 +52,7 @@ class GossipMachineTest {
         return new GossipMachine(
                 new GossipMachine.Identity(SELF, BOOT),
                 members(members),
-                GossipTable.ofNobody(members),
+                GossipTable.empty(members),
                 settings,
                 new SplittableRandom(1));
     }
@@ -88,7 +88,7 @@ class GossipMachineTest {
     }
 
     private List<Output.Send<Void>> tell(GossipMachine machine, NodeId from, GossipMessage message) {
-        machine.on(new GossipInput.Told(from, message), new Now(nanos, 0), out);
+        machine.on(new GossipInput.Received(from, message), new Now(nanos, 0), out);
         return sends();
     }
 
@@ -103,7 +103,7 @@ class GossipMachineTest {
     }
 
     @Test
-    void opensAnExchangeWithOneRandomOtherEachRound() {
+    void opensExchangeWithOneRandomPeerEachRound() {
         GossipMachine machine = machine(5);
         TreeSet<NodeId> met = new TreeSet<>();
         for (int round = 0; round < 60; round++) {
@@ -157,7 +157,7 @@ class GossipMachineTest {
     }
 
     @Test
-    void storesReportsOfAnOpeningAndAnswersWithNewerOnes() {
+    void storesReportsOfFirstMessageAndRepliesWithNewerOnes() {
         GossipMachine machine = machine(100);
         tick(machine, Reports.waiting(0));
         Summary answer = answer(Summary.class, machine, opening(0, report(PEER, 3), report(SELF, 3)));
@@ -168,7 +168,7 @@ class GossipMachineTest {
     }
 
     @Test
-    void answersADigestWithNewerReportsAndTheOnesItWants() {
+    void repliesToDigestWithNewerReportsAndRequestsMissingOnes() {
         GossipMachine machine = machine(5);
         tick(machine, Reports.waiting(0));
         tell(machine, PEER, delta(report(PEER, 3), report(THIRD, 4)));
@@ -210,7 +210,7 @@ class GossipMachineTest {
         tell(machine, PEER, delta(report(PEER, 3)));
         long equal = machine.table().hash();
         assertEquals(new Delta(5, List.of(), List.of()), answer(Delta.class, machine, opening(equal)));
-        Summary answered = new Summary(5, equal, GossipTable.ofNobody(100).hashes(32), List.of());
+        Summary answered = new Summary(5, equal, GossipTable.empty(100).hashes(32), List.of());
         assertEquals(List.of(), tell(machine, PEER, answered), "which ends the exchange");
     }
 
@@ -220,13 +220,13 @@ class GossipMachineTest {
         tell(machine, PEER, delta(report(PEER, 3)));
         Digest digest = answer(Digest.class, machine, answered(32));
         assertEquals(1, digest.buckets().size());
-        assertEquals(List.of(new ReportVersion(PEER, new Version(1, 7, 3))), digest.headings());
+        assertEquals(List.of(new ReportVersion(PEER, new Version(1, 7, 3))), digest.versions());
         Digest other = answer(Digest.class, machine, answered(4));
-        assertEquals(digest.headings(), other.headings(), "the other may count with other members");
+        assertEquals(digest.versions(), other.versions(), "the other may count with other members");
     }
 
     private static Summary answered(int buckets) {
-        return new Summary(5, 1, GossipTable.ofNobody(100).hashes(buckets), List.of());
+        return new Summary(5, 1, GossipTable.empty(100).hashes(buckets), List.of());
     }
 
     @Test

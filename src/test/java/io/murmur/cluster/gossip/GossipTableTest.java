@@ -30,7 +30,7 @@ class GossipTableTest {
     }
 
     private static GossipTable table(Random random) {
-        GossipTable table = GossipTable.ofNobody(ORIGINS);
+        GossipTable table = GossipTable.empty(ORIGINS);
         for (int i = random.nextInt(12); i > 0; i--) {
             table = table.with(known(random));
         }
@@ -38,7 +38,7 @@ class GossipTableTest {
     }
 
     @Test
-    void mergeCommutesAssociatesAndIsIdempotent() {
+    void mergeIsCommutativeAssociativeAndIdempotent() {
         for (long seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
             GossipTable a = table(random);
@@ -67,7 +67,7 @@ class GossipTableTest {
                         (one, other) -> one.compareTo(other) > 0 ? one : other);
             }
             Collections.shuffle(all, random);
-            GossipTable table = GossipTable.ofNobody(ORIGINS);
+            GossipTable table = GossipTable.empty(ORIGINS);
             for (DatedReport known : all) {
                 table = table.with(known);
             }
@@ -108,11 +108,11 @@ class GossipTableTest {
     }
 
     @Test
-    void hasAboutSqrtOfFiveTimesTheMembersAsBuckets() {
+    void bucketCountIsAboutSqrtOfFiveTimesMemberCount() {
         assertEquals(
                 List.of(1, 4, 8, 32, 128, 256, 1_024),
                 LongStream.of(0, 3, 10, 100, 1_000, 10_000, 1_000_000)
-                        .mapToInt(members -> GossipTable.ofNobody((int) members).bucketCount())
+                        .mapToInt(members -> GossipTable.empty((int) members).bucketCount())
                         .boxed()
                         .toList());
     }
@@ -134,7 +134,7 @@ class GossipTableTest {
         NodeId origin = new NodeId(1);
         DatedReport younger = new DatedReport(Reports.of(origin, version), 9_000_000);
         DatedReport older = new DatedReport(Reports.of(origin, version), 4_000_000);
-        GossipTable table = GossipTable.ofNobody(3).with(younger).with(older).with(younger);
+        GossipTable table = GossipTable.empty(3).with(younger).with(older).with(younger);
         assertEquals(older, table.of(origin));
         assertEquals(6, older.ageMillis(10_000_000));
         assertEquals(0, older.ageMillis(0), "a clock cannot make it younger than new");
@@ -144,7 +144,7 @@ class GossipTableTest {
     void isImmutable() {
         Version first = Version.ofBoot(5).next();
         NodeId origin = new NodeId(1);
-        GossipTable before = GossipTable.ofNobody(3).with(new DatedReport(Reports.of(origin, first), 0));
+        GossipTable before = GossipTable.empty(3).with(new DatedReport(Reports.of(origin, first), 0));
         GossipTable after = before.with(new DatedReport(Reports.of(origin, first.next()), 0));
         DatedReport kept = before.of(origin);
         DatedReport newer = after.of(origin);

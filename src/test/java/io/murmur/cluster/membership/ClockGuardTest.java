@@ -66,7 +66,7 @@ class ClockGuardTest {
     }
 
     @Test
-    void isNotAheadWithinTheGuard() {
+    void isNotAheadWithinThreshold() {
         assertFalse(isAhead(-500, -500));
     }
 
@@ -102,7 +102,7 @@ class ClockGuardTest {
     }
 
     @Test
-    void noticesAJumpOfItsOwnClockAtOnce() {
+    void detectsJumpOfOwnClockImmediately() {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, 0, 0);
         a.jumpWallClock(60_000);
@@ -115,7 +115,7 @@ class ClockGuardTest {
     }
 
     @Test
-    void noticesWithinTheWindowThatOtherClocksWereSetBack() {
+    void detectsWithinWindowThatOtherClocksWereSetBack() {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, 0, 0);
         hearFor(a, 2_250, -60_000, -60_000);
@@ -123,7 +123,7 @@ class ClockGuardTest {
     }
 
     @Test
-    void noticesAtOnceThatOtherClocksWereSetForward() {
+    void detectsImmediatelyThatOtherClocksWereSetForward() {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, -60_000, -60_000);
         assertTrue(a.view().clock().isOff());
@@ -188,7 +188,7 @@ class ClockGuardTest {
     }
 
     @Test
-    void noticesASmallMoveBeyondTheGuard() {
+    void detectsSmallDriftBeyondThreshold() {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, -480, -480);
         assertFalse(a.view().clock().isOff());
@@ -198,7 +198,7 @@ class ClockGuardTest {
     }
 
     @Test
-    void publishesNoViewForSmallClockMoves() {
+    void publishesNoViewForSmallClockDrift() {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, -100, -100);
         long version = a.view().version();

@@ -42,11 +42,11 @@ class IdentityTest {
         HeartbeatRefused refused = a.notices(HeartbeatRefused.class).getFirst();
         assertEquals(Member.idOf("b"), refused.node());
         assertEquals(HeartbeatVerdict.Reason.FOREIGN_CLUSTER, refused.reason());
-        assertTrue(refused.sentence().contains("murmur.cluster.nodes"), refused.sentence());
+        assertTrue(refused.message().contains("murmur.cluster.nodes"), refused.message());
     }
 
     @Test
-    void hearsAMemberInALaterEpoch() {
+    void acceptsMemberInLaterEpoch() {
         Member a = Member.started("a", 3);
         a.hear(new Heartbeat(
                 Member.CLUSTER, Member.peer("b", 20), 2, Member.serversOf("b"), Member.DATA_DIRECTORY, HEARS));
@@ -177,6 +177,6 @@ class IdentityTest {
         for (int i = 0; i < 10_000; i++) {
             a.hear(Member.heartbeat(new Introduction("x", new NodeId(0xF000 + i), 7, 20), HEARS));
         }
-        assertEquals(RefusalLog.PLACES, refusals(a).size());
+        assertEquals(RefusalLog.ENTRIES_MAX, refusals(a).size());
     }
 }

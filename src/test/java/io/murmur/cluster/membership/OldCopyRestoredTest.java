@@ -65,7 +65,7 @@ class OldCopyRestoredTest {
         a.tell(new MembershipInput.Started(new OwnProgress(starts(18, 90, Member.BOOT, 100), 100, true)));
         a.hear(reminding("b", 18, INCARNATION, 101));
         OldCopyRestored stop = a.notices(OldCopyRestored.class).getFirst();
-        assertTrue(stop.sentence().contains("node b remembers writes up to 101"), stop.sentence());
+        assertTrue(stop.message().contains("node b remembers writes up to 101"), stop.message());
     }
 
     @Test
@@ -135,7 +135,7 @@ class OldCopyRestoredTest {
     }
 
     @Test
-    void neverAnswersReadsFromADataDirectoryThatLostData() {
+    void neverServesReadsFromDataDirectoryThatLostData() {
         Member a = new Member("a", 1);
         a.tell(new MembershipInput.Started(new OwnProgress(DataDirectoryStarts.NONE, 0, false)));
         assertFalse(a.viewOf("a").answers());

@@ -24,7 +24,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void reachesAMemberThatSendsHeartbeatsAndHearsThisNode() {
+    void memberIsReachableWhenHeartbeatsFlowBothWays() {
         Member a = Member.started("a", 3);
         a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(false, true, Member.BOOT, PeerProgress.NOTHING)));
 
@@ -35,7 +35,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void losesASilentMember() {
+    void silentMemberBecomesUnreachable() {
         Member a = knowing("b");
         a.pass(1_500);
         assertTrue(a.sees("b"));
@@ -45,7 +45,7 @@ class ReachabilityTest {
 
     /// The last frames of the process may arrive after the notice of its end.
     @Test
-    void losesAMemberWhoseProcessHasEndedAtOnce() {
+    void memberIsUnreachableImmediatelyWhenItsProcessEnds() {
         Member a = knowing("b", "c");
         a.tell(new MembershipInput.ProcessEnded(Member.idOf("b"), 20));
         a.tell(new MembershipInput.FramesHeard(List.of(Member.idOf("b"))));
@@ -82,7 +82,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void reachesAMemberAgainAtItsFirstFrame() {
+    void memberIsReachableAgainAfterItsFirstFrame() {
         Member a = knowing("b");
         a.pass(5_000);
         a.tell(new MembershipInput.FramesHeard(List.of(Member.idOf("b"), Member.idOf("b"))));
@@ -90,7 +90,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void framesDoNotIntroduceAMember() {
+    void framesAloneDoNotMakeUnknownMemberReachable() {
         Member a = Member.started("a", 3);
         a.tell(new MembershipInput.FramesHeard(List.of(Member.idOf("b"), Member.idOf("a"))));
         assertFalse(a.sees("b"));
@@ -100,7 +100,7 @@ class ReachabilityTest {
     /// Messages to the other member are lost. This node receives that member's heartbeats, but not the other way
     /// round.
     @Test
-    void losesAMemberThatDoesNotHearThisNode() {
+    void memberThatMissesOurHeartbeatsBecomesUnreachable() {
         Member a = knowing("b");
         Heartbeat deaf =
                 Member.heartbeat(Member.peer("b", 20), new Contact(false, false, Contact.NOBODY, PeerProgress.NOTHING));
@@ -179,7 +179,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void staysWithoutALostMemberAfterItsOwnPause() {
+    void unreachableMemberStaysUnreachableAfterOwnPause() {
         Member a = knowing("b");
         a.pass(1_550);
         a.standStill(10_000);

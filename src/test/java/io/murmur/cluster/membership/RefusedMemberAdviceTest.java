@@ -34,7 +34,7 @@ class RefusedMemberAdviceTest {
 
     private void assertAdvised(String advice) {
         List<String> said = a.notices(HeartbeatRefused.class).stream()
-                .map(HeartbeatRefused::sentence)
+                .map(HeartbeatRefused::message)
                 .toList();
         assertTrue(said.stream().anyMatch(sentence -> sentence.contains(advice)), () -> advice + " is not in " + said);
     }
@@ -51,7 +51,7 @@ class RefusedMemberAdviceTest {
 
     @ParameterizedTest
     @ValueSource(longs = {20, 21})
-    void oneOfTwoProcessesOnOneDataDirectoryIsStopped(long left) {
+    void advisesStoppingOneOfTwoProcessesOnSameDataDirectory(long left) {
         hearForAWhile(20);
         hearForAWhile(20, 21);
         assertAdvised("runs twice, or a copy of its data directory does; stop one of the two processes");
@@ -72,7 +72,7 @@ class RefusedMemberAdviceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aDataDirectoryThatWasPutBackIsReplacedOrAcceptsTheLoss(boolean isNewerThere) {
+    void advisesNewerCopyOrAcceptLossForRestoredDataDirectory(boolean isNewerThere) {
         var first = new DataDirectoryStarts.Start(20, 0);
         a.hear(onDisk(INCARNATION, 20, 500, first));
         a.pass(3_000);
@@ -87,7 +87,7 @@ class RefusedMemberAdviceTest {
     }
 
     @Test
-    void aWrongDataDirectoryNameOrAddressIsCorrected() {
+    void advisesCorrectingWrongDataDirectoryNameOrAddress() {
         refuse(Member.CLUSTER, new Introduction("b", new NodeId(1), INCARNATION, 20), "restore that data directory");
         refuse(Member.CLUSTER, new Introduction("x", new NodeId(1), INCARNATION, 20), "murmur plan lists the members");
         refuse(

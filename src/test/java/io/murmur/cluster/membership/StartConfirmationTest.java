@@ -20,7 +20,7 @@ class StartConfirmationTest {
     }
 
     @Test
-    void answersAtOnceWhenAllOthersHearIt() {
+    void servesImmediatelyWhenAllPeersConfirm() {
         Member a = Member.started("a", 3);
         assertFalse(answers(a));
         a.hear(Member.heartbeat("b", 20));
@@ -35,7 +35,7 @@ class StartConfirmationTest {
     }
 
     @Test
-    void answersAfterAWhileWhenOneOtherHearsIt() {
+    void servesAfterTimeoutWhenOnePeerConfirms() {
         Member a = Member.started("a", 3);
         a.hear(Member.heartbeat("b", 20));
         a.pass(UNREACHABLE_MILLIS - 100);
@@ -45,7 +45,7 @@ class StartConfirmationTest {
     }
 
     @Test
-    void neverAnswersWhileNobodyHearsIt() {
+    void neverServesWithoutConfirmation() {
         Member a = Member.started("a", 3);
         a.pass(600_000);
         assertFalse(answers(a));
@@ -60,7 +60,7 @@ class StartConfirmationTest {
     /// The other members receive the original's heartbeats, and they report that to any process at the original's
     /// address.
     @Test
-    void isNotConfirmedByThoseWhoHearTheOriginal() {
+    void copyIsNotConfirmedByPeersOfTheOriginal() {
         Member a = Member.started("a", 3);
         for (String name : new String[] {"b", "c"}) {
             a.hear(Member.heartbeat(Member.peer(name, 20), new Contact(false, false, 999, PeerProgress.NOTHING)));
@@ -70,7 +70,7 @@ class StartConfirmationTest {
     }
 
     @Test
-    void goesOnAnsweringWhenTheOthersFallSilent() {
+    void keepsServingWhenPeersBecomeUnreachable() {
         Member a = Member.started("a", 2);
         a.hear(Member.heartbeat("b", 20));
         a.pass(600_000);
@@ -79,7 +79,7 @@ class StartConfirmationTest {
     }
 
     @Test
-    void answersAloneWhereAnOperatorAllowsIt() {
+    void servesAloneIfOperatorAllowsIt() {
         Member a = Member.started("a", 3);
         a.allowToBeAlone();
         a.pass(UNREACHABLE_MILLIS - 100);
@@ -89,7 +89,7 @@ class StartConfirmationTest {
     }
 
     @Test
-    void aSingleNodeHasNobodyToAsk() {
+    void singleNodeNeedsNoConfirmation() {
         assertTrue(answers(Member.started("a", 1)));
     }
 
@@ -105,7 +105,7 @@ class StartConfirmationTest {
     }
 
     @Test
-    void theRuleAlone() {
+    void confirmationRuleMatchesTruthTable() {
         StartConfirmation rule = new StartConfirmation(Safeguards.ALL);
         assertTrue(rule.isGiven(true, true, false, false));
         assertFalse(rule.isGiven(false, true, false, true));

@@ -44,7 +44,7 @@ class TimeOfDayTest {
     }
 
     @Test
-    void isThatOfTheMedianClock() {
+    void followsMedianClock() {
         assertTime(90_000, 90_000, afterHeartbeats(90_000, 90_000));
         assertTime(-90_000, -90_000, afterHeartbeats(-90_000, -90_000));
         assertTime(0, 0, afterHeartbeats(90_000, -90_000));
@@ -53,7 +53,7 @@ class TimeOfDayTest {
     }
 
     @Test
-    void isBetweenTheTwoMiddleClocksOfAnEvenNumber() {
+    void liesBetweenMiddleClocksWithEvenMemberCount() {
         assertTime(0, 90_000, afterHeartbeats(90_000));
         assertTime(-90_000, 0, afterHeartbeats(-90_000));
         assertTime(0, 0, afterHeartbeats(0, 90_000, 0));
@@ -61,7 +61,7 @@ class TimeOfDayTest {
     }
 
     @Test
-    void isTheOwnTimeWhenClocksAgree() {
+    void usesOwnClockWhenClocksAgree() {
         assertTime(0, 0, afterHeartbeats());
         assertTime(0, 0, afterHeartbeats(0, 0));
         assertTime(0, 0, afterHeartbeats(-20, 30));
@@ -124,7 +124,7 @@ class TimeOfDayTest {
 
     /// The clock is set a moment before the next comparison with the others.
     @Test
-    void aClockThatWasADayBehindAndIsCorrectedAddsNoDayToLifetimes() {
+    void correctingSlowClockDoesNotExtendLifetimes() {
         long day = 86_400_000;
         long now = 100 * day;
         TimeOfDay behind = new TimeOfDay(now - day, -day, -day);

@@ -28,7 +28,7 @@ class TransportRuleTest {
     }
 
     @Test
-    void theLowestMemberMayFormItOnceAllOthersAreOutside() {
+    void lowestMemberMayFormClusterOnceAllOthersAreOutside() {
         Member a = Member.started("a", 3);
         a.hear(Member.heartbeat(Member.peer("b", 20), OUTSIDE));
         assertEquals(List.of(), noticesOf(a));
@@ -57,14 +57,14 @@ class TransportRuleTest {
     }
 
     @Test
-    void aSingleNodeMayFormItAtOnce() {
+    void singleNodeMayFormClusterImmediately() {
         Member a = new Member("a", 1);
         a.tell(new MembershipInput.Started(Member.DATA_DIRECTORY));
         assertEquals(List.of(MAY_FORM), noticesOf(a));
     }
 
     @Test
-    void onlyTheLowestMemberMayFormIt() {
+    void onlyLowestMemberMayFormCluster() {
         Member b = Member.started("b", 3);
         b.hear(Member.heartbeat(Member.peer("a", 20), OUTSIDE));
         b.hear(Member.heartbeat(Member.peer("c", 20), OUTSIDE));
@@ -72,7 +72,7 @@ class TransportRuleTest {
     }
 
     @Test
-    void mayNotFormItWhenAnotherMemberHasJoined() {
+    void mayNotFormClusterWhenAnotherMemberHasJoined() {
         Member a = Member.started("a", 3);
         a.hear(Member.heartbeat(Member.peer("b", 20), OUTSIDE));
         a.hear(Member.heartbeat(Member.peer("c", 20), JOINED));
@@ -80,7 +80,7 @@ class TransportRuleTest {
     }
 
     @Test
-    void mayNotFormItWhenItHasJoined() {
+    void mayNotFormClusterAfterJoiningOne() {
         Member a = Member.started("a", 2);
         a.tell(new MembershipInput.TransportChanged(true));
         a.hear(Member.heartbeat(Member.peer("b", 20), OUTSIDE));
@@ -88,7 +88,7 @@ class TransportRuleTest {
     }
 
     @Test
-    void mayNotFormItAfterAnOldHeartbeat() {
+    void mayNotFormClusterBasedOnStaleHeartbeat() {
         Member a = Member.started("a", 3);
         a.hear(Member.heartbeat(Member.peer("b", 20), OUTSIDE));
         a.pass(1_600);
@@ -107,7 +107,7 @@ class TransportRuleTest {
     }
 
     @Test
-    void heartbeatsGrowOldDuringAPause() {
+    void heartbeatsBecomeStaleDuringPause() {
         Member a = Member.started("a", 3);
         a.hear(Member.heartbeat(Member.peer("b", 20), OUTSIDE));
         a.standStill(5_000);
@@ -117,7 +117,7 @@ class TransportRuleTest {
 
     /// The heartbeat may have been sent to this node's previous process and delayed until now.
     @Test
-    void mayNotFormItAfterAHeartbeatToAnotherProcess() {
+    void mayNotFormClusterBasedOnHeartbeatToAnotherProcess() {
         for (long hears : new long[] {Contact.NOBODY, Member.BOOT - 1}) {
             Member a = Member.started("a", 2);
             a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(true, false, hears, PeerProgress.NOTHING)));

@@ -20,7 +20,7 @@ final class KnownMistakesTest {
 
     /// In riak_core #908, the planner kept zones apart in its tests, but not on the code path of a real join.
     @Test
-    void riakCore908AJoinKeepsZonesApartAsThePlannerDoes() {
+    void riakCore908JoinKeepsZonesApart() {
         List<String> zones = List.of("east", "south", "west");
         for (int number = 1; number <= 9; number++) {
             String name = "n" + number;
@@ -46,7 +46,7 @@ final class KnownMistakesTest {
     /// In CASSANDRA-21582, a plan refers to addresses and fails when they change while it runs. In this test,
     /// another node even takes over the old address of the joining node.
     @Test
-    void cassandra21582APlanFollowsNodesAndNotAddresses() {
+    void cassandra21582PlanSurvivesAddressChanges() {
         cluster.admit("n4");
         cluster.commit(new Change(Kind.JOIN, "n4", ""));
         cluster.step("n4");
@@ -60,7 +60,7 @@ final class KnownMistakesTest {
     }
 
     @Test
-    void aReplacedNodeThatReturnsStaysOut() {
+    void replacedNodeCannotRejoin() {
         NodeId replaced = cluster.member("n3").node();
         String address = PlannedCluster.addressOf("n3");
         cluster.down.add("n3");
@@ -71,7 +71,7 @@ final class KnownMistakesTest {
         cluster.settle();
         assertRefused(new Orders.Applicant("n3", replaced, address, true, true));
         assertRefused(new Orders.Applicant("renamed", replaced, "other.example:7355", true, true));
-        assertFalse(cluster.map().names(replaced));
+        assertFalse(cluster.map().involves(replaced));
     }
 
     private void assertRefused(Orders.Applicant applicant) {

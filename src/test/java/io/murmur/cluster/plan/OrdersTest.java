@@ -90,7 +90,7 @@ final class OrdersTest {
     }
 
     @Test
-    void refusesToJoinWhoIsUnknownActiveOrAway() {
+    void refusesJoinOfUnknownActiveOrUnreachableNode() {
         assertRefused("n5 has not asked to join yet", change(Kind.JOIN, "n5"));
         assertRefused("n1 already holds data", change(Kind.JOIN, "n1"));
         cluster.admit("n5");
@@ -99,7 +99,7 @@ final class OrdersTest {
     }
 
     @Test
-    void draftsAnAnnouncedNodeAndCommitsWhenItHasCome() {
+    void draftsAnnouncedNodeAndCommitsAfterItIsAdmitted() {
         cluster.draft(new Change(Kind.JOIN, "n5", PlannedCluster.addressOf("n5")));
         assertRefused("n5 has not asked to join yet", () -> cluster.order(Orders::commit));
         cluster.admit("n5");
@@ -122,7 +122,7 @@ final class OrdersTest {
     }
 
     @Test
-    void forgetsAWaitingNodeThatIsAway() {
+    void removesUnreachableWaitingNode() {
         cluster.admit("n5");
         cluster.down.add("n5");
         cluster.carryOut(change(Kind.LEAVE, "n5"));
@@ -131,7 +131,7 @@ final class OrdersTest {
     }
 
     @Test
-    void refusesToLetLeaveWhoIsUnknownAwayOrNeeded() {
+    void refusesLeaveOfUnknownUnreachableOrRequiredNode() {
         assertRefused("n9 is not a member of the cluster; its members are n1, n2, n3, n4", change(Kind.LEAVE, "n9"));
         assertRefused(
                 "needs 3 replicas, and 2 nodes would hold data", change(Kind.LEAVE, "n1"), change(Kind.LEAVE, "n2"));
@@ -140,17 +140,17 @@ final class OrdersTest {
     }
 
     @Test
-    void sharesThePlacesOfALostNode() {
+    void redistributesReplicasOfLostNode() {
         NodeId lost = cluster.member("n1").node();
         cluster.down.add("n1");
         cluster.carryOut(change(Kind.LOSE, "n1"));
         assertEquals(Set.of(lost), cluster.formed().lostNodes());
-        assertFalse(cluster.map().names(lost));
+        assertFalse(cluster.map().involves(lost));
         assertOutcome("The last plan is done: leave n1 --lost.");
     }
 
     @Test
-    void refusesToGiveUpANodeThatIsThereOrAMajority() {
+    void refusesToDeclareReachableNodeOrMajorityLost() {
         assertRefused("n1 is reachable and holds its data", change(Kind.LOSE, "n1"));
         assertRefused("n1 is reachable and holds its data", change(Kind.REPLACE, "n1"));
         cluster.down.addAll(List.of("n1", "n2"));
@@ -160,7 +160,7 @@ final class OrdersTest {
     }
 
     @Test
-    void givesThePlacesOfALostNodeToAnHeirWithoutAToken() {
+    void assignsReplicasOfLostNodeToReplacementWithoutToken() {
         cluster.carryOut(new Change(Kind.ZONE, "n1", "east"), new Change(Kind.WEIGHT, "n1", "80"));
         List<Integer> places = cluster.map().partitionsOf(cluster.member("n1").node());
         cluster.down.add("n1");
@@ -177,7 +177,7 @@ final class OrdersTest {
     }
 
     @Test
-    void givesThePlacesOfALostNodeToOneThatWaits() {
+    void assignsReplicasOfLostNodeToWaitingNode() {
         List<Integer> places = cluster.map().partitionsOf(cluster.member("n1").node());
         cluster.admit("n5");
         cluster.down.add("n1");
@@ -187,7 +187,7 @@ final class OrdersTest {
     }
 
     @Test
-    void sharesThePlacesOfALostNodeWhoseHeirNeverComes() {
+    void redistributesReplicasOfLostNodeIfReplacementNeverJoins() {
         cluster.down.add("n1");
         cluster.carryOut(change(Kind.REPLACE, "n1"));
         cluster.carryOut(change(Kind.LOSE, "n1"));
@@ -196,7 +196,7 @@ final class OrdersTest {
     }
 
     @Test
-    void waitsForNoSecondHeirWhenTheFirstLeavesOrIsLostDuringThePlan() {
+    void awaitsNoSecondReplacementWhenFirstLeavesOrIsLost() {
         for (Kind kind : List.of(Kind.LEAVE, Kind.LOSE)) {
             PlannedCluster other = new PlannedCluster(4, 3, 16);
             other.down.add("n1");
@@ -212,7 +212,7 @@ final class OrdersTest {
     }
 
     @Test
-    void placesByWeight() {
+    void placesReplicasByWeight() {
         cluster.carryOut(new Change(Kind.WEIGHT, "n1", "20"));
         assertEquals(
                 List.of(3, 15, 15, 15),
@@ -238,7 +238,7 @@ final class OrdersTest {
     }
 
     @Test
-    void fixesAnAddressThatNoOtherNodeHas() {
+    void pinsAddressUnlessAnotherNodeHasIt() {
         assertRefused("is the address of n2", new Change(Kind.ADDRESS, "n1", PlannedCluster.addressOf("n2")));
         cluster.carryOut(new Change(Kind.ADDRESS, "n1", "moved:1"));
         assertEquals("moved:1", cluster.member("n1").address());
@@ -274,13 +274,13 @@ final class OrdersTest {
     }
 
     @Test
-    void keepsTheLastChangeOfAKindInADraftThatChangesNothingElse() {
+    void draftKeepsLastChangeOfEachKindAndHasNoEffectYet() {
         cluster.draft(new Change(Kind.WEIGHT, "n1", "50"), new Change(Kind.ZONE, "n1", "east"));
         cluster.draft(new Change(Kind.WEIGHT, "n1", "70"));
         assertEquals(
                 "[zone n1 east, weight n1 70]",
                 cluster.formed().planning().draft().toString());
-        assertEquals(Member.USUAL_WEIGHT, cluster.member("n1").weight());
+        assertEquals(Member.DEFAULT_WEIGHT, cluster.member("n1").weight());
         assertFalse(Steps.isDue(cluster.formed()));
         assertRefused(
                 "at most 256 changes",
@@ -290,7 +290,7 @@ final class OrdersTest {
     }
 
     @Test
-    void refusesToCommitPauseOrAbortNothing() {
+    void refusesCommitPauseAndAbortWithoutDraftOrPlan() {
         assertRefused("there is nothing to commit", () -> cluster.order(Orders::commit));
         assertRefused("no plan is running", () -> cluster.order(Orders::abort));
         assertRefused(
@@ -309,7 +309,7 @@ final class OrdersTest {
         cluster.order(Orders::abort);
         assertOutcome("The last plan was aborted: join n5.");
         assertEquals(State.WAITING, cluster.member("n5").state());
-        assertFalse(cluster.map().names(cluster.member("n5").node()));
+        assertFalse(cluster.map().involves(cluster.member("n5").node()));
     }
 
     @Test
@@ -356,7 +356,7 @@ final class OrdersTest {
     /// While a plan or a draft is replacing the current rules, the error message must name that plan or draft
     /// instead of referring to the current rules.
     @Test
-    void namesThePlanOrDraftThatStandsInTheWay() {
+    void errorNamesConflictingPlanOrDraft() {
         PlannedCluster three = new PlannedCluster(3, 3, 4);
         assertEquals(
                 "the cluster already has these settings",

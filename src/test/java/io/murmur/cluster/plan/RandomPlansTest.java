@@ -92,8 +92,8 @@ final class RandomPlansTest {
 
         private void admitHeirs() {
             for (FormedCluster.Lost lost : cluster.formed().lost()) {
-                if (!lost.heir().isEmpty() && cluster.formed().member(lost.heir()) == null) {
-                    cluster.admit(lost.heir());
+                if (!lost.replacement().isEmpty() && cluster.formed().member(lost.replacement()) == null) {
+                    cluster.admit(lost.replacement());
                 }
             }
         }

@@ -41,7 +41,7 @@ final class StepsTest {
     }
 
     @Test
-    void awaitsMoreUntilANodeHasCaughtUpInAllThatComesToIt() {
+    void waitsUntilNodeHasCaughtUpInAllIncomingPartitions() {
         cluster.admit(cluster.applicant("n5", true));
         NodeId joining = cluster.member("n5").node();
         assertFalse(Steps.awaitsMore(cluster.formed(), joining, NOTHING), "nothing moves yet");
@@ -60,13 +60,13 @@ final class StepsTest {
     }
 
     @Test
-    void endsTheMovesUnderWayDuringAPauseAndBeginsNoOthers() {
+    void pauseFinishesRunningMovesAndStartsNoNewOnes() {
         cluster.admit(cluster.applicant("n5", true));
         cluster.step("n5");
         cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, true));
         cluster.settle();
-        assertEquals(Moves.AT_ONCE, cluster.held("n5"));
-        assertEquals(plan().moves() - Moves.AT_ONCE, Moves.left(cluster.map(), plan().target()));
+        assertEquals(Moves.CONCURRENT_MAX, cluster.held("n5"));
+        assertEquals(plan().moves() - Moves.CONCURRENT_MAX, Moves.left(cluster.map(), plan().target()));
 
         cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, false));
         cluster.settle();
@@ -74,13 +74,13 @@ final class StepsTest {
     }
 
     @Test
-    void takesALeavingNodeOutWhenItKeepsNothingInTheLastEpoch() {
+    void removesLeavingNodeOnceItHoldsNoDataInLatestEpoch() {
         cluster.commit(new Change(Kind.LEAVE, "n1", ""));
         NodeId leaving = cluster.member("n1").node();
         assertFalse(
                 cluster.step("n1", new Steps.Facts(NOTHING, cluster.formed().epoch(), Steps.Prefix.UNKNOWN)),
                 "it has replicas");
-        while (cluster.map().names(leaving)) {
+        while (cluster.map().involves(leaving)) {
             Stream.of("n2", "n3", "n4", "n1").forEach(cluster::step);
         }
         long epoch = cluster.formed().epoch();
@@ -92,7 +92,7 @@ final class StepsTest {
     }
 
     @Test
-    void putsRulesInForceWhenAllMembersHaveCaughtUp() {
+    void appliesRulesWhenAllMembersHaveCaughtUp() {
         cluster.commit(cluster.namespace("r"));
         cluster.down.add("n4");
         cluster.settle();
@@ -115,7 +115,7 @@ final class StepsTest {
 
     /// The search asks only replicas, so it would miss a key that a fallback node holds for them.
     @Test
-    void searchesForKeysOnlyWhenNoNodeKeepsSomeForOthers() {
+    void searchesForKeysOnlyWhenNoFallbackNodeHoldsAny() {
         // The first plan of a cluster reorders its replica lists, which would also count as a step.
         cluster.carryOut(new Planning.Change(Planning.Kind.BALANCE, "", ""));
         long before = cluster.formed().epoch();
@@ -139,14 +139,14 @@ final class StepsTest {
     }
 
     @Test
-    void letsRowsBeDroppedThatAnAbortedPlanHasLeft() {
+    void allowsDroppingRowsLeftByAbortedPlan() {
         cluster.admit(cluster.applicant("n5", true));
         IntStream.range(0, 3).forEach(_ -> cluster.step("n5"));
         cluster.order(Orders::abort);
         assertTrue(Steps.isDue(cluster.formed()));
         cluster.settle();
         assertFalse(Steps.isDue(cluster.formed()));
-        assertEquals(Moves.AT_ONCE, cluster.held("n5"));
+        assertEquals(Moves.CONCURRENT_MAX, cluster.held("n5"));
         assertEquals(State.ACTIVE, cluster.member("n5").state());
     }
 

@@ -14,7 +14,7 @@ class ClusterIdTest {
     private static final ClusterId CLUSTER = new ClusterId(0xFEDCBA9876543210L, 7);
 
     @Test
-    void readsTheTextItShows() {
+    void parsesItsOwnStringForm() {
         assertEquals("fedcba98765432100000000000000007", CLUSTER.toString());
         assertEquals(CLUSTER, ClusterId.parse(CLUSTER.toString()));
         assertThrows(IllegalArgumentException.class, () -> ClusterId.parse("fedcba9876543210"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class LostReplicasTest {
 
     @Test
-    void getsFewerReplicasWhenItsFirstTwoAreLost() {
+    void partitionShrinksWhenItsFirstTwoReplicasAreLost() {
         List<NodeId> nodes = LongStream.rangeClosed(1, 5).mapToObj(NodeId::new).toList();
         List<NodeId> left = nodes.subList(2, 5);
         Set<NodeId> lost = Set.copyOf(nodes.subList(0, 2));

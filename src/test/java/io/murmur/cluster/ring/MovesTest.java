@@ -58,14 +58,14 @@ final class MovesTest {
     }
 
     @Test
-    void countsNothingThatWasDoneInAnEarlierEpoch() {
+    void ignoresProgressFromEarlierEpoch() {
         assertEquals(List.of(COPYING), moves(COPYING, NEW).stepsOf(D, NOTHING, true));
         assertEquals(List.of(JOINT), moves(JOINT, NEW).stepsOf(D, doneIn(2), true));
         assertEquals(List.of(LEAVING), moves(LEAVING, NEW).stepsOf(C, doneIn(3), true));
     }
 
     @Test
-    void addsAReplicaWithoutALastStage() {
+    void addsReplicaWithoutLeavingStage() {
         List<NodeId> more = List.of(C, A, B, D);
         ReplicaSet joint = step(step(SETTLED, more, D), more, D);
         assertEquals(new Move(Stage.JOINT, 2, D, null), joint.move());
@@ -73,7 +73,7 @@ final class MovesTest {
     }
 
     @Test
-    void dropsAReplicaWhenTheFirstThatStaysHasCaughtUp() {
+    void dropsReplicaWhenFirstRemainingReplicaHasCaughtUp() {
         List<NodeId> fewer = List.of(A, B);
         assertEquals(SETTLED, step(SETTLED, fewer, B));
         ReplicaSet joint = step(step(SETTLED, fewer, A), fewer, A);
@@ -87,7 +87,7 @@ final class MovesTest {
     }
 
     @Test
-    void replacesALostNodeFirstAndWaitsForNone() {
+    void replacesLostNodeFirstAndNeverWaitsForLostNodes() {
         assertEquals(
                 new Move(Stage.COPYING, 2, D, B),
                 step(SETTLED, List.of(A, D, E), D, B).move());
@@ -98,19 +98,19 @@ final class MovesTest {
     }
 
     @Test
-    void bringsALimitedNumberOfPartitionsToANode() {
+    void limitsConcurrentMovesToOneNode() {
         PartitionMap target = mapOf(new ReplicaSet(1, NEW), 64);
         Moves first = new Moves(mapOf(SETTLED, 64), target, Set.of());
         assertEquals(0, Collections.frequency(first.stepsOf(D, NOTHING, false), COPYING));
         List<ReplicaSet> begun = first.stepsOf(D, NOTHING, true);
-        assertEquals(Moves.AT_ONCE, Collections.frequency(begun, COPYING));
+        assertEquals(Moves.CONCURRENT_MAX, Collections.frequency(begun, COPYING));
         assertEquals(
                 begun,
                 new Moves(new PartitionMap(2, target.partitions(), begun), target, Set.of()).stepsOf(D, NOTHING, true));
     }
 
     @Test
-    void takesBackMovesWhoseOldListStillHolds() {
+    void abortRevertsMovesWhoseOldListStillCounts() {
         assertEquals(List.of(SETTLED), Moves.aborted(mapOf(SETTLED, 1)));
         assertEquals(List.of(new ReplicaSet(3, OLD)), Moves.aborted(mapOf(COPYING, 1)));
         assertEquals(List.of(new ReplicaSet(4, JOINT.nodes())), Moves.aborted(mapOf(JOINT, 1)));

@@ -82,7 +82,7 @@ class PlacementTest {
 
     /// Only the replicas that a node gains or loses may be copied.
     @Test
-    void copiesTheShareOfWhoJoinsOrLeaves() {
+    void copiesOnlyShareOfJoiningOrLeavingNode() {
         List<Member> members = equal(3, 0);
         PartitionMap map = first(members, 256, 3);
         for (int count = 4; count <= 24; count++) {
@@ -101,7 +101,7 @@ class PlacementTest {
     /// Tries all maps of four partitions with two replicas. This also validates the check that is used for larger
     /// maps.
     @Test
-    void noOtherMapCopiesLess() {
+    void noOtherMapNeedsFewerCopies() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(~seed);
             PartitionMap old = first(equal(2 + random.nextInt(4), 0), 4, 2);
@@ -131,7 +131,7 @@ class PlacementTest {
     }
 
     @Test
-    void givesWhoJoinsConsecutivePartitions() {
+    void givesJoiningNodeConsecutivePartitions() {
         PartitionMap map = first(equal(3, 0), 256, 3);
         for (int count = 4; count <= 12; count++) {
             map = Placement.after(map, equal(count, 0), 3);

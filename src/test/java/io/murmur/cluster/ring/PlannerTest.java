@@ -18,7 +18,7 @@ class PlannerTest {
     private static final Partitions Q = new Partitions(256);
 
     @Test
-    void givesNodesEqualSharesOfReplicasAndFirstPlaces() {
+    void givesNodesEqualSharesOfReplicasAndFirstReplicas() {
         for (int nodes = 1; nodes <= 24; nodes++) {
             for (int replicas = 1; replicas <= Math.min(nodes, 5); replicas++) {
                 assertBalanced(Planner.first(members(nodes, 7), Q, replicas), nodes);

@@ -65,7 +65,7 @@ final class ReplicasTest {
     }
 
     @Test
-    void leavesNoPartToANodeInTheLastStage() {
+    void excludesLeavingNodeInLastStage() {
         Replicas replicas = in(Move.Stage.LEAVING, List.of(A, B, D), null, C);
         assertFalse(replicas.has(C));
         assertEquals("AB AD BD", smallestMajorities(replicas));

@@ -9,7 +9,7 @@ import io.murmur.consensus.group.GroupMessage.AskHeld;
 import io.murmur.consensus.group.GroupMessage.Condition;
 import io.murmur.consensus.group.GroupMessage.Digests;
 import io.murmur.consensus.group.GroupMessage.Held;
-import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.consensus.group.GroupMessage.ReplicaStatus;
 import io.murmur.consensus.group.GroupMessage.ToAuditor;
 import io.murmur.consensus.group.KeyedRow;
 import io.murmur.consensus.group.MemoryRows;
@@ -68,7 +68,7 @@ final class AskedReplicas {
         }
 
         private @Nullable ToAuditor answer(Message asked) {
-            Standing standing = new Standing(applied, condition, leader);
+            ReplicaStatus standing = new ReplicaStatus(applied, condition, leader);
             return switch (asked) {
                 case AskDigests(var question, var after) -> {
                     List<KeyedRow> page = rows.after(new WantedRows(after, PAGE_ROWS));
@@ -83,7 +83,7 @@ final class AskedReplicas {
                 case AskHeld held ->
                     condition == Condition.WHOLE
                             ? RowSummaries.held(held, standing, rows, RowSummaries.plain(rows))
-                            : new Held(held.question(), standing, List.of());
+                            : new Held(held.requestId(), standing, List.of());
                 default -> null;
             };
         }

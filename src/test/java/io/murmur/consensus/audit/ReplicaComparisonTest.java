@@ -59,7 +59,7 @@ final class ReplicaComparisonTest {
     }
 
     @Test
-    void namesRowsThatAreMissingOrStrangeOrOld() {
+    void reportsMissingExtraAndStaleRows() {
         last.rows.remove(Key.of("key3"));
         last.put(KEYS, "stranger", "v");
         last.put(4, "key4", "other");
@@ -114,7 +114,7 @@ final class ReplicaComparisonTest {
     }
 
     @Test
-    void endsEarlyWhereMuchDiffers() {
+    void stopsEarlyIfManyRowsDiffer() {
         last.rows.rows().clear();
         ComparedReplicas found = compare(true);
         assertTrue(found.differing().size() >= 32, found::toString);
@@ -122,7 +122,7 @@ final class ReplicaComparisonTest {
     }
 
     @Test
-    void comparesTheOthersWhereOneIsSilentOrFetches() {
+    void comparesOtherReplicasIfOneIsSilentOrFetching() {
         first.put(1, "key1", "wrong");
         last.isSilent = true;
         assertEquals(State.SILENT, stateOf(compare(true), last));
@@ -145,7 +145,7 @@ final class ReplicaComparisonTest {
     }
 
     @Test
-    void saysThatNobodyLeads() {
+    void reportsMissingLeader() {
         replicas.all.forEach(replica -> replica.leader = null);
         ComparedReplicas found = compare(true);
         assertEquals(State.WITHOUT_LEADER, stateOf(found, first));
@@ -154,7 +154,7 @@ final class ReplicaComparisonTest {
 
     /// The leader that two replicas follow has stopped replying.
     @Test
-    void countsOnNoLeaderThatIsAway() {
+    void doesNotRelyOnUnreachableLeader() {
         last.leader = new NodeId(1);
         TreeSet<NodeId> away = new TreeSet<>(List.of(first.node));
         ComparedReplicas found =
@@ -164,7 +164,7 @@ final class ReplicaComparisonTest {
     }
 
     @Test
-    void readsNoRowsWhereOnlyTheLogCounts() {
+    void readsNoRowsIfOnlyLogsAreCompared() {
         last.rows.remove(Key.of("key3"));
         ComparedReplicas found = compare(false);
         assertTrue(found.isFinished());

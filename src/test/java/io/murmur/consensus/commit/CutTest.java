@@ -94,7 +94,7 @@ final class CutTest {
                 if (ask(group, CutStep.COMMIT, commits.get(group)) instanceof Reply.Failure) {
                     return "lost";
                 }
-                keys += ask(group, CutStep.PAGE) instanceof Reply.Listing ? 1 : 0;
+                keys += ask(group, CutStep.PAGE) instanceof Reply.Array ? 1 : 0;
             }
             boolean isCompleted = commits.stream().anyMatch(ids -> ids.length() > 0);
             return keys == 0 ? "absent" : keys < GROUPS.size() ? "split" : isCompleted ? "completed" : "whole";
@@ -119,7 +119,7 @@ final class CutTest {
 
     @ParameterizedTest
     @EnumSource(names = {"TWO_PHASE", "THREE_PHASE"})
-    void hasATransactionWholeOrNotAtAll(CommitProtocol protocol) {
+    void containsWholeTransactionOrNothing(CommitProtocol protocol) {
         Map<String, Integer> verdicts = verdicts(protocol, Safeguards.ALL);
         assertFalse(verdicts.containsKey("split"), verdicts::toString);
         assertTrue(

@@ -25,7 +25,7 @@ import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -76,7 +76,7 @@ final class Scene {
     private static final int STEP_MILLIS = 100;
     private static final int TIMEOUT_MILLIS = 3_000;
     private static final Engine ENGINE = new Engine(1 << 10);
-    private static final Surroundings SHARING = new Surroundings() {
+    private static final CommandEnvironment SHARING = new CommandEnvironment() {
         @Override
         public boolean mayShareTransactions() {
             return true;
@@ -135,7 +135,7 @@ final class Scene {
         Map<Key, GroupId> places = new LinkedHashMap<>();
         groups.forEach(group -> places.put(group.key(), new GroupId(group.place)));
         Request command = Request.of(runsAtCoordinator ? "MSETNX" : "MSET", "k1", "v", "k2", "v", "k3", "v");
-        var keyed = List.of(new CrossGroup.Keyed(command, List.copyOf(places.keySet())));
+        var keyed = List.of(new CrossGroup.KeyedCommand(command, List.copyOf(places.keySet())));
         var operation = new CrossGroup(protocol, keyed, false, List.of(), places, false, false);
         Node client = nodes.get(CLIENT);
         client.coordinator.submit(new GroupRequest(1, 1, 0, operation), operation, TIMEOUT_MILLIS);
@@ -186,7 +186,7 @@ final class Scene {
     ///
     /// @param group 0 to 2
     boolean isAnsweredAtOnce(int group, Request command) {
-        var name = new GroupMessage.Name(new Caller(BACKUP, 1), ++backupCommands, 1);
+        var name = new GroupMessage.AttemptId(new Caller(BACKUP, 1), ++backupCommands, 1);
         groups.get(group)
                 .submit(new GroupMessage.Submit(
                         name, backupCommands, 0, false, Client.in(0), null, new GroupOperation.Cut(command)));
@@ -311,9 +311,9 @@ final class Scene {
             if (message instanceof GroupMessage.InDoubt doubt) {
                 coordinator.receive(doubt);
             } else if (message instanceof GroupMessage.Answered answered
-                    && answered.name().caller().equals(caller)
-                    && open.containsKey(answered.name().number())) {
-                long id = open.remove(answered.name().number()).id();
+                    && answered.attemptId().caller().equals(caller)
+                    && open.containsKey(answered.attemptId().number())) {
+                long id = open.remove(answered.attemptId().number()).id();
                 coordinator.answered(id, answered.reply(), new Served(caller.node(), 0));
             }
         }
@@ -321,7 +321,7 @@ final class Scene {
         @Override
         public void call(GroupId group, GroupRequest request, int timeoutMillis) {
             open.put(++numbers, new Open(request.id(), millis + timeoutMillis));
-            var name = new GroupMessage.Name(caller, numbers, 1);
+            var name = new GroupMessage.AttemptId(caller, numbers, 1);
             BytesWriter sent = new BytesWriter(0);
             GroupFormat.write(
                     new GroupMessage.Submit(name, 1, 0, false, request.client(), null, request.operation()), sent);
@@ -354,7 +354,7 @@ final class Scene {
         }
 
         @Override
-        public Surroundings surroundingsOf(GroupId group) {
+        public CommandEnvironment surroundingsOf(GroupId group) {
             return SHARING;
         }
 

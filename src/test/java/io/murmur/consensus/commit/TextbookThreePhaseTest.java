@@ -56,7 +56,7 @@ final class TextbookThreePhaseTest {
 
     /// The first participant is cut off from the others, at any moment, and the coordinator fails right afterwards.
     @Test
-    void oursDoesNotSplitInThatSituation() {
+    void murmurProtocolDoesNotSplitInThatSituation() {
         for (int at = 0; at < 14; at++) {
             Scene scene = new Scene(Safeguards.ALL);
             var faults = Map.of(at, Scene.Fault.PARTITION, at + 1, Scene.Fault.CRASH);

@@ -13,7 +13,7 @@ import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -49,7 +49,7 @@ final class BlockingTest implements GroupStep, CallerStep {
             new Engine(1 << 20),
             new MemoryRows(new TreeMap<>()),
             state,
-            new GroupSettings(1 << 24, Surroundings.ALONE, Safeguards.ALL),
+            new GroupSettings(1 << 24, CommandEnvironment.STANDALONE, Safeguards.ALL),
             new SplittableRandom(1));
     private GroupCaller caller = callerOf(1, Safeguards.ALL);
 
@@ -109,7 +109,7 @@ final class BlockingTest implements GroupStep, CallerStep {
                 .mapToObj(_ -> call("BLPOP other queue 0"))
                 .toList();
         // Each blocked command is retried in the meantime, and keeps its place in the queue.
-        pass(2 * BlockedCalls.AGAIN_MILLIS_MAX);
+        pass(2 * BlockedCalls.RETRY_MILLIS_MAX);
         call("RPUSH queue a b");
         pass(1_000);
         assertEquals(
@@ -120,7 +120,7 @@ final class BlockingTest implements GroupStep, CallerStep {
     }
 
     @Test
-    void takesNothingForClientsThatHaveLeft() {
+    void popsNothingForDisconnectedClients() {
         IntStream.range(0, 50).forEach(_ -> gone.add(call("BLPOP queue 0")));
         long last = call("BLPOP queue 0");
         call("RPUSH queue a");
@@ -148,7 +148,7 @@ final class BlockingTest implements GroupStep, CallerStep {
         long waiting = call("BLPOP queue 0");
         call("RPUSH queue a");
         assertNull(answers.get(waiting));
-        pass(BlockedCalls.AGAIN_MILLIS_MAX + 100);
+        pass(BlockedCalls.RETRY_MILLIS_MAX + 100);
         assertEquals(popped("a"), answers.get(waiting));
     }
 
@@ -161,7 +161,7 @@ final class BlockingTest implements GroupStep, CallerStep {
         pass(150);
         assertNull(answers.get(late));
         pass(150);
-        assertEquals(Replies.NO_LISTING, answers.get(late));
+        assertEquals(Replies.NULL_ARRAY, answers.get(late));
         isDiskSlow = false;
         pass(1);
         assertEquals(popped("a"), answers.get(served));
@@ -174,7 +174,7 @@ final class BlockingTest implements GroupStep, CallerStep {
         isDiskSlow = true;
         call("RPUSH queue a");
         pass(300);
-        assertEquals(Replies.NO_LISTING, answers.get(served), "told nil while its element is being taken");
+        assertEquals(Replies.NULL_ARRAY, answers.get(served), "told nil while its element is being taken");
     }
 
     @Test

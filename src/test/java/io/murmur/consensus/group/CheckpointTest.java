@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class CheckpointTest {
 
     @Test
-    void keepsTheTermInWhichRowsCameEarly() {
+    void keepsTermOfEarlySnapshot() {
         Membership early = new Membership(true, 2, 7);
         BytesWriter out = new BytesWriter(64);
         new Checkpoint(new RaftRecord.Ballot(7, null), early, 40, 6, 0, new ResultMemory()).writeTo(out);

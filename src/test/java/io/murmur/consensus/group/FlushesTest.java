@@ -37,7 +37,7 @@ final class FlushesTest {
     void begin() {
         leader.lead(all.get(1), all.get(2));
         run("RPUSH", "old", "a");
-        token = ((Reply.Whole) step(FlushStep.Kind.BEGIN, 1)).value();
+        token = ((Reply.Int) step(FlushStep.Kind.BEGIN, 1)).value();
     }
 
     private Reply run(String... command) {
@@ -49,9 +49,9 @@ final class FlushesTest {
     }
 
     private void deletePages(long fromHash) {
-        List<Reply> page = ((Reply.Listing) step(FlushStep.Kind.PAGE, fromHash)).elements();
+        List<Reply> page = ((Reply.Array) step(FlushStep.Kind.PAGE, fromHash)).elements();
         if (page.size() > 1) {
-            deletePages(((Reply.Whole) page.getLast()).value());
+            deletePages(((Reply.Int) page.getLast()).value());
         }
     }
 
@@ -65,8 +65,8 @@ final class FlushesTest {
         assertEquals(Replies.ZERO, run("MOVE", "key2", "1"));
         assertEquals(Reply.number(1), run("RPUSH", "old", "b"));
         deletePages(0);
-        assertEquals(Reply.listing(Reply.bulk("old")), run("KEYS", "*"));
-        assertEquals(Reply.listing(Reply.bulk("b")), run("LRANGE", "old", "0", "-1"));
+        assertEquals(Reply.array(Reply.bulk("old")), run("KEYS", "*"));
+        assertEquals(Reply.array(Reply.bulk("b")), run("LRANGE", "old", "0", "-1"));
     }
 
     /// An earlier release passes the step to its engine, which must refuse it.
@@ -87,9 +87,9 @@ final class FlushesTest {
         Moment moment = Moment.of(leader.ask(new TransactionStep.Observe(List.of()), all));
         var read = new TransactionStep.Read(
                 moment, new GroupOperation.Transaction(List.of(Request.of("LLEN", "old")), List.of()));
-        assertEquals(Reply.listing(Reply.number(1)), leader.ask(read, all));
+        assertEquals(Reply.array(Reply.number(1)), leader.ask(read, all));
         step(FlushStep.Kind.HOLD, 0);
-        assertEquals(Replies.NO_LISTING, leader.ask(read, all));
+        assertEquals(Replies.NULL_ARRAY, leader.ask(read, all));
     }
 
     @Test

@@ -31,7 +31,7 @@ final class GroupCallerTest implements CallerStep {
     private long nanos;
 
     @Test
-    void countsNoTimeBeforeTheDepartureAsLink() {
+    void excludesTimeBeforeSendingFromLinkTime() {
         ping(1);
         departure.leave(400_000);
         nanos = 450_000;
@@ -62,23 +62,23 @@ final class GroupCallerTest implements CallerStep {
 
     private GroupMessage.Answered answered(long micros, long queuedMicros, long ranMicros) {
         return new GroupMessage.Answered(
-                new GroupMessage.Name(self, 1, 1), Replies.OK, micros, queuedMicros, ranMicros);
+                new GroupMessage.AttemptId(self, 1, 1), Replies.OK, micros, queuedMicros, ranMicros);
     }
 
     @Test
-    void sendsAgainWhatTheLastLeaderDeclinesLate() {
+    void resendsCommandsThatOldLeaderDeclinesLate() {
         for (long id = 1; id <= 2; id++) {
             ping(id);
         }
         for (long number = 1; number <= 2; number++) {
-            caller.receive(OLD, new GroupMessage.Declined(new GroupMessage.Name(self, number, 1), false, NEW), this);
+            caller.receive(OLD, new GroupMessage.Declined(new GroupMessage.AttemptId(self, number, 1), false, NEW), this);
             caller.tick(this);
         }
         assertEquals(List.of(1L, 2L), sentToNew);
     }
 
     @Test
-    void deliversOnceWhatTwoLeadersAnnounce() {
+    void deliversAnnouncementOfTwoLeadersOnce() {
         assertEquals(500, deliveredOf500(caller));
         assertEquals(1_000, deliveredOf500(callerWith(Safeguards.without(Safeguard.ANNOUNCE_ONCE))));
     }
@@ -115,7 +115,7 @@ final class GroupCallerTest implements CallerStep {
     @Override
     public void send(NodeId to, Message message) {
         if (to.equals(NEW)) {
-            sentToNew.add(((GroupMessage.Submit) message).name().number());
+            sentToNew.add(((GroupMessage.Submit) message).attemptId().number());
         }
     }
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 final class GroupFormatTest {
 
     @Test
-    void keepsTheBytesOfTheReplyOfAProposer() {
-        var name = new GroupMessage.Name(new Caller(new NodeId(0xAB), 2), 3, 1);
+    void keepsBinaryFormatOfProposerReply() {
+        var name = new GroupMessage.AttemptId(new Caller(new NodeId(0xAB), 2), 3, 1);
         var decided = new GroupMessage.Decided(name, Reply.number(7), 100, 4, 5, 6, 70);
         BytesWriter out = new BytesWriter(32);
         GroupFormat.write(decided, out);

@@ -29,7 +29,7 @@ final class GroupOperationTest {
     }
 
     @Test
-    void refusesWhatNoVersionSends() {
+    void refusesOperationsThatNoVersionSends() {
         List<Request> two = List.of(Request.of("PING"), Request.of("PING"));
         assertThrows(MalformedBytes.class, () -> GroupOperation.of(false, List.of(), two));
         assertThrows(MalformedBytes.class, () -> GroupOperation.of(false, List.of(), List.of()));

@@ -56,7 +56,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void answersReadWhenItIsConfirmedToLead() {
+    void answersReadOnlyAfterConfirmingLeadership() {
         three(Safeguards.ALL);
         assertNull(readFromDeposedLeader());
         three(Safeguards.without(Safeguard.CONFIRM_READS));
@@ -73,7 +73,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void listsKeysOfEntriesThatAreNotCommittedAndWaitsForThem() {
+    void listsUncommittedKeysAndWaitsForCommit() {
         a.lead(b, c);
         a.submit(1, 1, "SET", "old", "v");
         TestGroup.settle(a, b, c);
@@ -83,13 +83,13 @@ class GroupReplicaTest {
         b.deliver(a);
         assertNull(a.answer(2, 1));
         TestGroup.settle(a, b, c);
-        assertEquals(Reply.listing(Reply.listing(Reply.bulk("new"))), a.answer(2, 1));
+        assertEquals(Reply.array(Reply.array(Reply.bulk("new"))), a.answer(2, 1));
     }
 
     @Test
-    void answersReadWhenWhatItShowsIsCommitted() {
+    void answersReadOnlyWhenResultIsCommitted() {
         assertNull(readOfWriteThatMayBeLost());
-        three(Safeguards.without(Safeguard.ANSWER_WHAT_IS_COMMITTED));
+        three(Safeguards.without(Safeguard.ANSWER_AFTER_COMMIT));
         assertEquals(Reply.bulk("v"), readOfWriteThatMayBeLost());
     }
 
@@ -109,10 +109,10 @@ class GroupReplicaTest {
         TestGroup.settle(a, b, c);
         a.submit(3, 1, "KV.LIST", "0", "10", "0");
         TestGroup.settle(a, b, c);
-        assertEquals(Reply.listing(Reply.number(0), new Reply.Truth(true), Reply.bulk("reserved")), a.answer(3, 1));
+        assertEquals(Reply.array(Reply.number(0), new Reply.Bool(true), Reply.bulk("reserved")), a.answer(3, 1));
 
         three(Safeguards.without(Safeguard.SEARCH_AFTER_WRITES));
-        assertEquals(Reply.listing(Reply.number(0), new Reply.Truth(true)), listBehindWriteToReservedKey());
+        assertEquals(Reply.array(Reply.number(0), new Reply.Bool(true)), listBehindWriteToReservedKey());
     }
 
     private @Nullable Reply listBehindWriteToReservedKey() {
@@ -136,7 +136,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void nextLeaderGivesTheSameAnswerToRepeatedCommand() {
+    void nextLeaderGivesSameReplyToRetriedCommand() {
         assertEquals(Reply.number(1), repeatAtNextLeader());
         three(Safeguards.without(Safeguard.REMEMBER_RESULTS));
         assertEquals(Reply.number(2), repeatAtNextLeader());
@@ -153,7 +153,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void messageThatComesTwiceRunsOnce() {
+    void duplicateMessageExecutesOnce() {
         a.lead(b, c);
         a.submit(1, 1, "INCR", "n");
         a.submit(1, 1, "INCR", "n");
@@ -169,7 +169,7 @@ class GroupReplicaTest {
         a.transact(1, 1, Request.of("SET", "x", "1"), Request.of("INCR", "y"));
         assertEquals(before + 1, a.entries());
         TestGroup.settle(a, b, c);
-        assertEquals(Reply.listing(Replies.OK, Reply.number(1)), a.answer(1, 1));
+        assertEquals(Reply.array(Replies.OK, Reply.number(1)), a.answer(1, 1));
     }
 
     @Test
@@ -178,15 +178,15 @@ class GroupReplicaTest {
         a.submit(1, 1, "SET", "k", "1");
         a.submit(1, 2, "WATCH", "k", "other");
         TestGroup.settle(a, b, c);
-        Reply.Listing versions = assertInstanceOf(Reply.Listing.class, a.answer(1, 2));
-        long version = ((Reply.Whole) versions.elements().getFirst()).value();
+        Reply.Array versions = assertInstanceOf(Reply.Array.class, a.answer(1, 2));
+        long version = ((Reply.Int) versions.elements().getFirst()).value();
         assertEquals(Reply.number(-1 - a.entries()), versions.elements().getLast(), "absent as of now");
         a.transact(1, 3, new Watched(Key.of("k"), version), Request.of("SET", "k", "2"));
         a.transact(1, 4, new Watched(Key.of("k"), version), Request.of("SET", "k", "3"));
         a.submit(1, 5, "GET", "k");
         TestGroup.settle(a, b, c);
-        assertEquals(Reply.listing(Replies.OK), a.answer(1, 3));
-        assertEquals(Replies.NO_LISTING, a.answer(1, 4));
+        assertEquals(Reply.array(Replies.OK), a.answer(1, 3));
+        assertEquals(Replies.NULL_ARRAY, a.answer(1, 4));
         assertEquals(Reply.bulk("2"), a.answer(1, 5));
     }
 
@@ -201,16 +201,16 @@ class GroupReplicaTest {
         a.wallMillis += 100;
         a.submit(1, 4, "WATCH", "h");
         TestGroup.settle(a, b, c);
-        Reply.Listing versions = assertInstanceOf(Reply.Listing.class, a.answer(1, 4));
+        Reply.Array versions = assertInstanceOf(Reply.Array.class, a.answer(1, 4));
         Watched watched =
-                new Watched(Key.of("h"), ((Reply.Whole) versions.elements().getFirst()).value());
+                new Watched(Key.of("h"), ((Reply.Int) versions.elements().getFirst()).value());
         a.transact(1, 5, watched, Request.of("HLEN", "h"));
         TestGroup.settle(a, b, c);
-        assertEquals(Reply.listing(Reply.number(2)), a.answer(1, 5));
+        assertEquals(Reply.array(Reply.number(2)), a.answer(1, 5));
         a.wallMillis += 100;
         a.transact(1, 6, watched, Request.of("HLEN", "h"));
         TestGroup.settle(a, b, c);
-        assertEquals(Replies.NO_LISTING, a.answer(1, 6));
+        assertEquals(Replies.NULL_ARRAY, a.answer(1, 6));
     }
 
     /// A candidate that received a vote that was since forgotten must lack an entry that a majority holds.
@@ -239,7 +239,7 @@ class GroupReplicaTest {
 
     @ParameterizedTest(name = "the rate allows it again: {0}")
     @ValueSource(booleans = {true, false})
-    void copiesAtTheRateOfItsNodeButBeforeTheLeaderForgetsIt(boolean isAllowed) {
+    void throttlesCopyButAsksBeforeLeaderForgetsIt(boolean isAllowed) {
         TestGroup joining = TestGroup.joining(new NodeId(4), List.of(a, b, c));
         a.submit(1, 1, "SET", "k", "v");
         TestGroup.settle(a, b, c, joining);
@@ -270,7 +270,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void keyThatNobodyReadsExpiresEverywhere() {
+    void unreadKeyExpiresOnAllReplicas() {
         a.lead(b, c);
         a.submit(1, 1, "SET", "k", "v", "PX", "100");
         a.submit(1, 2, "SET", "other", "v");
@@ -285,7 +285,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void dueKeyMakesReplicaLeadThatNobodyAsks() {
+    void dueExpiryTriggersElectionInIdleGroup() {
         a.lead(b, c);
         a.submit(1, 1, "SET", "k", "v", "PX", "100");
         TestGroup.settle(a, b, c);
@@ -301,7 +301,7 @@ class GroupReplicaTest {
 
     /// Otherwise the key could reappear after a leader change.
     @Test
-    void logsThatKeyHasExpiredBeforeItSaysSo() {
+    void logsExpiryBeforeReportingKeyAsMissing() {
         a.lead(b, c);
         a.submit(1, 1, "SET", "k", "v", "PX", "100");
         TestGroup.settle(a, b, c);
@@ -314,7 +314,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void nextLeaderGoesOnFromTheLatestTime() {
+    void nextLeaderContinuesFromLatestTime() {
         a.lead(b, c);
         a.submit(1, 1, "SET", "k", "v", "PX", "100");
         TestGroup.settle(a, b, c);
@@ -364,7 +364,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void nextLeaderAnnouncesWhatTheLastOneCouldNot() {
+    void nextLeaderDeliversPendingAnnouncements() {
         a.lead(b, c);
         a.submit(1, 1, "PUBLISH", "news", "done");
         a.deliver(b);
@@ -377,7 +377,7 @@ class GroupReplicaTest {
     }
 
     @Test
-    void runsNoMoreWaitingCommandsThanTheLogHasRoomFor() {
+    void limitsWaitingCommandsToLogCapacity() {
         a.lead(b, c);
         a.onDisk.add(Key.of("n"));
         a.submit(1, 1, "INCR", "n");

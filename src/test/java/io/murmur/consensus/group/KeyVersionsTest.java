@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 final class KeyVersionsTest {
 
     private static GroupMessage.Watched watchedIn(Reply versions) {
-        Reply version = ((Reply.Listing) versions).elements().getFirst();
-        return new GroupMessage.Watched(Key.of("k"), ((Reply.Whole) version).value());
+        Reply version = ((Reply.Array) versions).elements().getFirst();
+        return new GroupMessage.Watched(Key.of("k"), ((Reply.Int) version).value());
     }
 
     @Test
@@ -29,6 +29,6 @@ final class KeyVersionsTest {
         leader.wallMillis += 10;
         leader.transact(1, 2, watchedIn(leader.answer(1, 1)), Request.of("PING"));
         TestGroup.settle(leader, all.get(1));
-        assertEquals(Replies.NO_LISTING, leader.answer(1, 2));
+        assertEquals(Replies.NULL_ARRAY, leader.answer(1, 2));
     }
 }

@@ -87,7 +87,7 @@ final class LateCommandsTest {
     }
 
     @Test
-    void resentCommandKeepsItsReplyWhileThatOfItsSuccessorStands() {
+    void resentCommandKeepsReplyConsistentWithItsSuccessor() {
         assertEquals(List.of(Replies.NULL, Reply.bulk("theirs")), resendPipeline(Safeguards.ALL));
         assertEquals(
                 List.of(Replies.OK, Reply.bulk("theirs")),
@@ -161,7 +161,7 @@ final class LateCommandsTest {
     }
 
     @Test
-    void pipelineThatMovesNeitherTimesOutNorIsResent() {
+    void progressingPipelineNeitherTimesOutNorIsResent() {
         long[] ids = LongStream.range(0, 20).map(_ -> calls.ask(1, "INCR", "n")).toArray();
         for (long id : ids) {
             calls.pass(900);

@@ -29,7 +29,7 @@ final class LeaderQueuesTest {
     private final TestGroup third = all.get(2);
 
     private static void submit(TestGroup leader, long number, long after, String... command) {
-        var name = new GroupMessage.Name(new Caller(CALLER, 1), number, 1);
+        var name = new GroupMessage.AttemptId(new Caller(CALLER, 1), number, 1);
         leader.submit(new GroupMessage.Submit(
                 name, 1, after, false, Client.in(0), null, new GroupOperation.Command(Request.of(command))));
     }
@@ -83,7 +83,7 @@ final class LeaderQueuesTest {
     }
 
     @Test
-    void tellsWaitingApartFromTheTimeOfTheMajority() {
+    void reportsQueueTimeSeparatelyFromReplicationTime() {
         first.lead(second, third);
         first.onDisk.add(Key.of("cold"));
         submit(first, 1, 0, "INCR", "cold");

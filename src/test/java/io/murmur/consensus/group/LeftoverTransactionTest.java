@@ -26,7 +26,7 @@ final class LeftoverTransactionTest {
 
     /// The coordinator has restarted and has forgotten the decision.
     @Test
-    void newLeaderReportsAnInheritedDecisionWithoutWaitingAnew() {
+    void newLeaderReportsInheritedDecisionImmediately() {
         prepare();
         submit(new TransactionStep.Decide(ID, true, List.of()));
         TestGroup.settle(a, b, c);
@@ -77,7 +77,7 @@ final class LeftoverTransactionTest {
     }
 
     private void submit(GroupOperation operation) {
-        var name = new GroupMessage.Name(new Caller(COORDINATOR, 1), ++number, 1);
+        var name = new GroupMessage.AttemptId(new Caller(COORDINATOR, 1), ++number, 1);
         a.submit(new GroupMessage.Submit(name, 1, 0, false, Client.in(0), null, operation));
     }
 

@@ -44,7 +44,7 @@ final class LockWaitTest {
     }
 
     private void submit(long node, long number, TransactionStep step) {
-        var name = new GroupMessage.Name(new Caller(new NodeId(node), 1), number, 1);
+        var name = new GroupMessage.AttemptId(new Caller(new NodeId(node), 1), number, 1);
         leader.submit(new GroupMessage.Submit(name, 1, 0, false, Client.in(0), null, step));
         settle();
     }
@@ -54,7 +54,7 @@ final class LockWaitTest {
     }
 
     @Test
-    void endsTheWaitAtTheNextLookAtTheLocks() {
+    void endsWaitAtNextLockCheck() {
         leader.nanos += 100_000_000;
         leader.submit(8, 3, "PING");
         settle();

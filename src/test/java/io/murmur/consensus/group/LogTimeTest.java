@@ -69,7 +69,7 @@ final class LogTimeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET k", "KEYS *", "SCAN 0", "DBSIZE", "RANDOMKEY", "KV.LIST 0 10 0", "KV.COUNT 0 10"})
-    void keyThatWasSeenToBeGoneStaysGone(String command) {
+    void keyObservedAsExpiredStaysExpired(String command) {
         ask(a, "SET", "k", "v", "EX", "3600");
         setClocks(DAY);
         if (command.startsWith("KV.")) {

@@ -58,7 +58,7 @@ final class LongCommandsTest {
         a.nanosPerLook = SECOND;
         a.transact(1, 1, Request.of("GET", "k"), Request.of("GET", "cold"));
         TestGroup.settle(a, b, c);
-        assertEquals(Reply.listing(Replies.NULL, Replies.NULL), a.answer(1, 1));
+        assertEquals(Reply.array(Replies.NULL, Replies.NULL), a.answer(1, 1));
     }
 
     @ParameterizedTest

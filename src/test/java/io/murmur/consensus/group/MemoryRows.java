@@ -47,7 +47,7 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
     }
 
     @Override
-    public List<Key> endedBy(long wallMillis, int limit) {
+    public List<Key> expiredBy(long wallMillis, int limit) {
         return rows.entrySet().stream()
                 .filter(one -> one.getValue().item().dueAt() <= wallMillis)
                 .limit(limit)

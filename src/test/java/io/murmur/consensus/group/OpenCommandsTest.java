@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class OpenCommandsTest {
 
     @Test
-    void holdsWhatSortedMapHolds() {
+    void behavesLikeSortedMap() {
         for (int seed = 0; seed < 100; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             OpenCommands<Integer> table = new OpenCommands<>(new Caller(new NodeId(1), 1));

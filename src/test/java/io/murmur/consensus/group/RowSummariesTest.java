@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.consensus.group.GroupMessage.AskHeld;
 import io.murmur.consensus.group.GroupMessage.Condition;
 import io.murmur.consensus.group.GroupMessage.HeldRow;
-import io.murmur.consensus.group.GroupMessage.Standing;
+import io.murmur.consensus.group.GroupMessage.ReplicaStatus;
 import io.murmur.engine.MemoryKeys;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
@@ -22,7 +22,7 @@ final class RowSummariesTest {
         Rows stored = new MemoryRows(rows, _ -> false);
         return RowSummaries.held(
                         new AskHeld(1, List.of(Key.of(key))),
-                        new Standing(1, Condition.WHOLE, null),
+                        new ReplicaStatus(1, Condition.WHOLE, null),
                         stored,
                         RowSummaries.plain(stored))
                 .rows()

@@ -69,7 +69,7 @@ class SnapshotTransferTest {
         if (page != null && arrives) {
             rowsSent += page.changes().size()
                     + (page.range() == null ? 0 : page.range().rows().size());
-            fetch.take(page, step);
+            fetch.apply(page, step);
             taken = page.number();
         }
     }
@@ -101,7 +101,7 @@ class SnapshotTransferTest {
 
     /// The leader may have compacted the log entries after the snapshot before the receiver stored the rows.
     @Test
-    void goesOnWithWhatChangedSinceTheEnd() {
+    void continuesWithChangesSinceLastPage() {
         write(1);
         write(2);
         while (fetch.end() == null) {
@@ -121,7 +121,7 @@ class SnapshotTransferTest {
     /// The page may be dropped, and be resent after the log has advanced past it.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void cannotGoOnBehindTheLogOnceItHasAskedAgain(boolean hasRule) {
+    void refusesPageBehindLogAfterNewRequest(boolean hasRule) {
         Safeguards safeguards = hasRule ? Safeguards.ALL : Safeguards.without(Safeguard.REFUSE_PAGE_BEHIND_LOG);
         fetch = new SnapshotReceiver(1, FETCH, held, safeguards, step);
         write(1);
@@ -129,8 +129,8 @@ class SnapshotTransferTest {
             ask(0, true);
         }
         fetch.stored();
-        assertTrue(fetch.isWhole());
+        assertTrue(fetch.isConsistent());
         fetch.tick(step.node, true, 1, step);
-        assertEquals(!hasRule, fetch.isWhole());
+        assertEquals(!hasRule, fetch.isConsistent());
     }
 }

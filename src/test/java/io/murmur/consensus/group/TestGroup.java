@@ -3,7 +3,7 @@ package io.murmur.consensus.group;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupMessage.Answered;
 import io.murmur.consensus.group.GroupMessage.AskRows;
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.group.GroupMessage.Page;
 import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.consensus.group.GroupMessage.Watched;
@@ -13,7 +13,7 @@ import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -59,7 +59,7 @@ final class TestGroup implements GroupStep {
     private int unsynced;
     private long asked;
 
-    private final class Around implements Surroundings {
+    private final class Around implements CommandEnvironment {
 
         /// Acts as if the namespace had been reserved just after each write.
         @Override
@@ -141,7 +141,7 @@ final class TestGroup implements GroupStep {
     /// Submits a command whose caller has received the replies to all commands with lower numbers.
     void submitLast(long caller, long number, int attempt, String... command) {
         send(
-                new Name(new Caller(new NodeId(caller), 1), number, attempt),
+                new AttemptId(new Caller(new NodeId(caller), 1), number, attempt),
                 number,
                 false,
                 List.of(),
@@ -164,10 +164,10 @@ final class TestGroup implements GroupStep {
             boolean isTransaction,
             List<Watched> watched,
             List<Request> commands) {
-        send(new Name(new Caller(new NodeId(caller), 1), number, attempt), 1, isTransaction, watched, commands);
+        send(new AttemptId(new Caller(new NodeId(caller), 1), number, attempt), 1, isTransaction, watched, commands);
     }
 
-    private void send(Name name, long floor, boolean isTransaction, List<Watched> watched, List<Request> commands) {
+    private void send(AttemptId name, long floor, boolean isTransaction, List<Watched> watched, List<Request> commands) {
         boolean mayHaveRun = name.attempt() > 1;
         replica.submit(
                 new Submit(
@@ -190,7 +190,7 @@ final class TestGroup implements GroupStep {
     /// Removes and returns the messages that were sent to the caller on a node.
     List<GroupMessage.ToCaller> takeReplies(NodeId to) {
         List<GroupMessage.ToCaller> replies = new ArrayList<>();
-        answers.removeIf(one -> one.name().caller().node().equals(to) && replies.add(one));
+        answers.removeIf(one -> one.attemptId().caller().node().equals(to) && replies.add(one));
         sent.removeIf(one ->
                 one.to().equals(to) && one.message() instanceof GroupMessage.ToCaller reply && replies.add(reply));
         return replies;
@@ -205,8 +205,8 @@ final class TestGroup implements GroupStep {
     @Nullable
     Reply answer(long caller, long number) {
         return answers.stream()
-                .filter(one -> one.name().caller().node().bits() == caller
-                        && one.name().number() == number)
+                .filter(one -> one.attemptId().caller().node().bits() == caller
+                        && one.attemptId().number() == number)
                 .map(Answered::reply)
                 .findFirst()
                 .orElse(null);
@@ -230,7 +230,7 @@ final class TestGroup implements GroupStep {
     /// @return the reply; null if there is none yet
     @Nullable
     Reply ask(GroupOperation operation, List<TestGroup> all) {
-        Name name = new Name(new Caller(new NodeId(ASKER), 1), ++asked, 1);
+        AttemptId name = new AttemptId(new Caller(new NodeId(ASKER), 1), ++asked, 1);
         submit(new Submit(name, 1, 0, false, Client.in(0), null, operation));
         settle(all.toArray(TestGroup[]::new));
         return answer(ASKER, asked);
@@ -286,7 +286,7 @@ final class TestGroup implements GroupStep {
     }
 
     void seek() {
-        replica.seek(node, this);
+        replica.handleLeaderQuery(node, this);
     }
 
     @Override
@@ -321,7 +321,7 @@ final class TestGroup implements GroupStep {
 
     /// Submits a command, and then installs an epoch with the same replicas before the batch ends.
     void submitBeforeEpoch(long epoch, List<TestGroup> all, String... command) {
-        Name name = new Name(new Caller(node, 1), 1, 1);
+        AttemptId name = new AttemptId(new Caller(node, 1), 1, 1);
         replica.submit(
                 new Submit(name, 1, 0, false, Client.in(0), null, new GroupOperation.Command(Request.of(command))),
                 this);
@@ -357,7 +357,7 @@ final class TestGroup implements GroupStep {
     }
 
     void askForRows(TestGroup blank, boolean isRecovering) {
-        replica.supply(blank.node, new AskRows(raft.term(), isRecovering, 1, 0, 0), this);
+        replica.handleSnapshotRequest(blank.node, new AskRows(raft.term(), isRecovering, 1, 0, 0), this);
         replica.endBatch(this);
     }
 
@@ -395,7 +395,7 @@ final class TestGroup implements GroupStep {
     }
 
     @Override
-    public void grew(long bytes) {
+    public void noteBatchGrowth(long bytes) {
         roomBytes -= bytes;
     }
 

@@ -81,7 +81,7 @@ final class TransactionTimeTest {
         Moment locked = prepare(command).locked();
         leader.ask(partOf(between), all);
         assertEquals(
-                conflicts ? TransactionStep.CONFLICT : Reply.listing(Reply.number(1)),
+                conflicts ? TransactionStep.CONFLICT : Reply.array(Reply.number(1)),
                 leader.ask(new TransactionStep.PrepareAt(ID, locked.at(deadline), partOf(command)), all));
     }
 }

@@ -33,7 +33,7 @@ final class ModelAcceptors {
     private record Input(int state, Message message) {}
 
     /// The observable state of an acceptor.
-    private record Appearance(Proposal held, Ballot floor, Ledger.Pledges pledges, List<Boolean> refusals) {}
+    private record Appearance(Proposal held, Ballot floor, Ledger.AcceptorState pledges, List<Boolean> refusals) {}
 
     private final PlayedGroup group;
     private final List<Ballot> ballots;
@@ -67,8 +67,8 @@ final class ModelAcceptors {
         Real real = new Real(history);
         Appearance appearance = new Appearance(
                 real.acceptor.held(KEY),
-                real.acceptor.floor(),
-                real.ledger.pledges(),
+                real.acceptor.minPromise(),
+                real.ledger.state(),
                 Stream.of(
                                 history,
                                 Stream.concat(history.stream(), Stream.of(Fault.AGE))
@@ -91,8 +91,8 @@ final class ModelAcceptors {
         private final Ledger ledger = new Ledger(true);
         private final PaxosStep step = new PlayedNode(group, PlayedGroup.A, true);
         private final Registers registers = new Registers(new MemoryRows(new TreeMap<>()), ledger, step);
-        private final Site site =
-                new Site(PlayedGroup.A, group.replicas, step, PlayedGroup.SETTINGS, group.safeguards, 0);
+        private final ReplicaContext site =
+                new ReplicaContext(PlayedGroup.A, group.replicas, step, PlayedGroup.SETTINGS, group.safeguards, 0);
         private Acceptor acceptor = new Acceptor(registers, ledger, site);
 
         private Real(List<Message> history) {
@@ -101,7 +101,7 @@ final class ModelAcceptors {
 
         private PaxosMessage.@Nullable Answer on(Message message) {
             if (message instanceof PaxosMessage.Ask ask) {
-                return acceptor.on(ask);
+                return acceptor.handle(ask);
             } else if (message instanceof PaxosMessage.Purge purge) {
                 acceptor.purge(purge);
             } else if (message == Fault.RESTART) {

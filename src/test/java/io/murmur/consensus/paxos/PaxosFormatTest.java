@@ -38,8 +38,8 @@ final class PaxosFormatTest {
 
     private static final Key KEY = Key.of("k");
     private static final Ballot BALLOT = new Ballot(1, 2, -3, 4);
-    private static final Forgotten FORGOTTEN =
-            new Forgotten(List.of(new Forgotten.Mark(new Caller(new NodeId(5), 6), 7)), 8);
+    private static final PurgeHistory FORGOTTEN =
+            new PurgeHistory(List.of(new PurgeHistory.Mark(new Caller(new NodeId(5), 6), 7)), 8);
     private static final Proposal PROPOSAL = proposal();
 
     private static final List<PaxosMessage> MESSAGES = List.of(
@@ -88,7 +88,7 @@ final class PaxosFormatTest {
         MESSAGES.forEach(message -> all.put(message.getClass().getSimpleName(), bytesOf(message)));
         all.put("row", PROPOSAL.toRow().item().content().value().bytes());
         all.put("stored", bytesOf(ledger.store(KEY, Ballot.NONE, PROPOSAL, 13)));
-        all.put("pledged", bytesOf(ledger.pledge(ledger.pledges().atLeast(BALLOT, 14, FORGOTTEN))));
+        all.put("pledged", bytesOf(ledger.changeState(ledger.state().atLeast(BALLOT, 14, FORGOTTEN))));
         all.put("checkpoint", bytesOf(ledger.checkpoint()));
 
         List<String> lines = all.entrySet().stream()
@@ -115,7 +115,7 @@ final class PaxosFormatTest {
     }
 
     @Test
-    void replayContinuesBehindCheckpointAndNoticesGap() {
+    void replayContinuesAfterCheckpointAndNoticesGap() {
         Ledger ledger = new Ledger(true);
         byte[] first = bytesOf(ledger.store(Key.of("old"), Ballot.NONE, PROPOSAL, 1));
         byte[] checkpoint = bytesOf(ledger.checkpoint());

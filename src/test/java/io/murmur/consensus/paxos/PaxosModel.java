@@ -186,12 +186,12 @@ final class PaxosModel {
                 state.mayFail(),
                 state.restarted());
         return isDeletion && next.confirmed() == ALL_NODES
-                ? next.sending(new PaxosMessage.Purge(1, KEY, held.ballot(), Forgotten.NONE))
+                ? next.sending(new PaxosMessage.Purge(1, KEY, held.ballot(), PurgeHistory.NONE))
                 : next;
     }
 
     private State answered(State state, int node, PaxosMessage.Ask ask, ModelAcceptors.Step step) {
-        int command = (int) ask.question();
+        int command = (int) ask.requestId();
         Run run = Objects.requireNonNull(state.runs().get(command));
         if (!ask.equals(run.ask())) {
             return state;

@@ -90,7 +90,7 @@ final class PaxosModelTest {
     @ParameterizedTest
     @CsvSource({
         "KEEP_PROMISE, WRITES",
-        "PROPOSE_WHAT_MAY_BE_CHOSEN, WRITES",
+        "PROPOSE_LATEST_ACCEPTED, WRITES",
         "PROMISE_OUTLIVES_PROCESS, WRITES",
         "READ_FROM_MAJORITY, READS",
         "PURGE_RAISES_FLOOR, PURGE"

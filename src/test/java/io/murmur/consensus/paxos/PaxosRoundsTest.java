@@ -96,7 +96,7 @@ final class PaxosRoundsTest {
     /// The time is simulated.
     @ParameterizedTest
     @CsvSource({"0, 1", "6000, 0"})
-    void callerTakesOverFromProposerThatIsHeardOnlyIfItHasJustReturned(int backMillis, int takeovers) {
+    void callerTakesOverFromReachableProposerOnlyIfItJustReturned(int backMillis, int takeovers) {
         PlayedCaller caller = new PlayedCaller(group);
         group.node(A).stop();
         assertEquals(Reply.number(1), caller.ask(150, "INCR", "k"));
@@ -181,7 +181,7 @@ final class PaxosRoundsTest {
         Reply reply;
         do {
             reply = group.ask(A, push);
-        } while (reply instanceof Reply.Whole);
+        } while (reply instanceof Reply.Int);
     }
 
     @Test
@@ -244,7 +244,7 @@ final class PaxosRoundsTest {
 
     /// The caller sends the request again after a second.
     @Test
-    void slowListingIsNotBegunAgainAndItsAnswerCounts() {
+    void slowListingIsNotRestartedAndItsReplyCounts() {
         PlayedCaller caller = new PlayedCaller(group);
         group.node(B).stop();
         group.hold(one -> one.message() instanceof PaxosMessage.Page);
@@ -257,7 +257,7 @@ final class PaxosRoundsTest {
                 1,
                 group.sent.stream()
                         .filter(one -> one.from().equals(A) && one.message() instanceof PaxosMessage.AskPage)
-                        .map(one -> ((PaxosMessage.AskPage) one.message()).question())
+                        .map(one -> ((PaxosMessage.AskPage) one.message()).requestId())
                         .distinct()
                         .count());
     }

@@ -48,9 +48,9 @@ final class PaxosSafeguardsTest {
                 rule(Safeguard.ANSWER_AFTER_SYNC, PaxosSafeguardsTest::acceptorLosesPower),
                 rule(Safeguard.KEEP_PROMISE, group -> acceptArrivesAfterPromise(group, false)),
                 rule(Safeguard.PROMISE_OUTLIVES_PROCESS, group -> acceptArrivesAfterPromise(group, true)),
-                rule(Safeguard.PROPOSE_WHAT_MAY_BE_CHOSEN, PaxosSafeguardsTest::replicaThatIsBehindReads),
+                rule(Safeguard.PROPOSE_LATEST_ACCEPTED, PaxosSafeguardsTest::replicaThatIsBehindReads),
                 rule(Safeguard.READ_FROM_MAJORITY, PaxosSafeguardsTest::replicaThatIsBehindReads),
-                rule(Safeguard.DECIDE_WHAT_WAS_FOUND, PaxosSafeguardsTest::readFindsUnfinishedWrite),
+                rule(Safeguard.REACCEPT_FOUND_VALUE, PaxosSafeguardsTest::readFindsUnfinishedWrite),
                 rule(Safeguard.LIST_FROM_ENOUGH, PaxosSafeguardsTest::replicaThatIsBehindLists),
                 rule(Safeguard.REMEMBER_RESULTS, PaxosSafeguardsTest::commandReachesTwoProposers),
                 rule(Safeguard.LOG_BEHIND_RESENT, PaxosSafeguardsTest::firstAttemptArrivesLast),
@@ -62,7 +62,7 @@ final class PaxosSafeguardsTest {
                 rule(Safeguard.REMEMBER_PURGED, PaxosSafeguardsTest::commandArrivesAfterPurge),
                 rule(Safeguard.REMEMBER_PURGED, PaxosSafeguardsTest::lockIsTakenAfterPurge),
                 rule(Safeguard.RAISE_AT_ALL_REPLICAS, PaxosSafeguardsTest::proposerMissesRaise),
-                rule(Safeguard.PROPOSE_WHAT_MAY_BE_CHOSEN, PaxosSafeguardsTest::replicaThatIsBehindListsFences),
+                rule(Safeguard.PROPOSE_LATEST_ACCEPTED, PaxosSafeguardsTest::replicaThatIsBehindListsFences),
                 rule(Safeguard.REFUSE_SEEN_BEFORE, PaxosSafeguardsTest::pageArrivesAfterPurge),
                 rule(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE, PaxosSafeguardsTest::acceptorLosesValue),
                 rule(Safeguard.NEW_ERA_BEFORE_FILL, PaxosSafeguardsTest::acceptorLosesPromise),
@@ -301,8 +301,8 @@ final class PaxosSafeguardsTest {
         group.loseHeld();
         group.connect(B, C);
 
-        Reply fences = Reply.listing(Reply.listing(text("k"), Reply.number(7)));
-        assertEquals(Reply.listing(text("k"), Reply.number(1), fences), group.ask(C, "KV.FENCES"));
+        Reply fences = Reply.array(Reply.array(text("k"), Reply.number(7)));
+        assertEquals(Reply.array(text("k"), Reply.number(1), fences), group.ask(C, "KV.FENCES"));
     }
 
     private static void pageArrivesAfterPurge(PlayedGroup group) {

@@ -7,7 +7,7 @@ import io.murmur.consensus.group.Caller;
 import io.murmur.consensus.group.GroupMessage;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.engine.keyspace.Client;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -56,7 +56,7 @@ final class PlayedGroup {
     final List<Sent> sent = new ArrayList<>();
 
     final Set<Key> reserved = new TreeSet<>();
-    final Surroundings surroundings = new Surroundings() {
+    final CommandEnvironment surroundings = new CommandEnvironment() {
         @Override
         public boolean holds(Key key) {
             return !reserved.contains(key);
@@ -154,7 +154,7 @@ final class PlayedGroup {
             held.add(one);
         } else if (receiver == null) {
             if (one.message() instanceof GroupMessage.Decided decided) {
-                replies.put(decided.name().caller(), decided.reply());
+                replies.put(decided.attemptId().caller(), decided.reply());
             }
             outside.accept(one);
         } else if (receiver.isRunning()) {
@@ -171,7 +171,7 @@ final class PlayedGroup {
             millis += TICK_MILLIS;
             running().forEach(node -> node.replica().tick());
             if (millis % 1_000 == 0) {
-                running().forEach(node -> node.replica().look());
+                running().forEach(node -> node.replica().runPeriodic());
             }
             settle();
         }
@@ -181,14 +181,14 @@ final class PlayedGroup {
 
     /// Returns the first attempt of a command, from a client's node that has sent nothing else.
     GroupMessage.Submit command(String... words) {
-        var name = new GroupMessage.Name(new Caller(new NodeId(++clients), 1), 1, 1);
+        var name = new GroupMessage.AttemptId(new Caller(new NodeId(++clients), 1), 1, 1);
         GroupOperation operation = GroupOperation.of(false, List.of(), List.of(Request.of(words)));
         return new GroupMessage.Submit(name, 1, 0, false, Client.in(0), null, operation);
     }
 
     GroupMessage.Submit submit(NodeId proposer, GroupMessage.Submit command) {
-        replies.remove(command.name().caller());
-        send(command.name().caller().node(), proposer, command);
+        replies.remove(command.attemptId().caller());
+        send(command.attemptId().caller().node(), proposer, command);
         settle();
         return command;
     }
@@ -200,7 +200,7 @@ final class PlayedGroup {
     /// Returns the reply to a command, or null if there is none yet.
     @Nullable
     Reply replyTo(GroupMessage.Submit command) {
-        return replies.get(command.name().caller());
+        return replies.get(command.attemptId().caller());
     }
 
     /// Runs a command, and waits up to a second for its reply.

@@ -69,7 +69,7 @@ final class PlayedNode implements PaxosStep {
         rows = new TreeMap<>();
         ledger = new Ledger(isFounder);
         log.forEach(entry -> ledger.replay(new BytesReader(entry)));
-        var supplies = new PaxosSupplies(
+        var supplies = new PaxosDependencies(
                 id,
                 new PaxosNode(CommandTables.ALL, PlayedGroup.SETTINGS),
                 new MemoryRows(rows),

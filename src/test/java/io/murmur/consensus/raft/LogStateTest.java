@@ -14,7 +14,7 @@ class LogStateTest {
 
     /// A replica that was suspended twice, with rows up to entry 45.
     private static LogState suspended(Safeguards safeguards) {
-        return LogState.behindCheckpoint(
+        return LogState.afterCheckpoint(
                 new RaftRecord.Ballot(3, null), 45, 3, new Membership(false, 2, 0), safeguards);
     }
 
@@ -22,7 +22,7 @@ class LogStateTest {
 
     /// The log still contains the records that ended the replica's first suspension.
     @Test
-    void replayOfEarlierTimesEndsNoSuspension() {
+    void replayOfOldRecordsDoesNotEndSuspension() {
         state.apply(new RaftRecord.Suspended(1));
         state.apply(new RaftRecord.SnapshotInstalled(40, 2, 1));
         state.apply(new RaftRecord.Reinstated(1));
@@ -42,7 +42,7 @@ class LogStateTest {
     }
 
     @Test
-    void replayCutsWhatASettledEntryHasCut() {
+    void replayRepeatsTruncationBySettledEntry() {
         replay(45, 4);
         replay(46, 4);
         replay(45, 3);
@@ -51,7 +51,7 @@ class LogStateTest {
 
     /// The rows were fetched, and the process ended before this was recorded in its log.
     @Test
-    void replayLeavesNoOlderTermBehindTheRows() {
+    void replayLeavesNoOlderTermAfterSnapshot() {
         replay(45, 2);
         replay(46, 2);
         replay(47, 4);

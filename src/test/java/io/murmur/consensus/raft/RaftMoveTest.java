@@ -77,7 +77,7 @@ class RaftMoveTest {
     }
 
     @Test
-    void followerThatAdoptsAnEpochLateTakesWhatCameEarly() {
+    void followerThatAdoptsEpochLateAcceptsEarlyEntries() {
         Move move = new Move(Safeguards.ALL);
         follow(move.joint, move.a);
         long index = move.a.append("early");
@@ -90,7 +90,7 @@ class RaftMoveTest {
     }
 
     @Test
-    void leaderThatAdoptsAnEpochLateSendsAgainWhatWasDropped() {
+    void leaderThatAdoptsEpochLateResendsDroppedEntries() {
         Move move = new Move(Safeguards.ALL);
         follow(move.joint, move.b);
         long index = move.a.append("dropped");
@@ -104,14 +104,14 @@ class RaftMoveTest {
 
     /// With a down, the new list needs y for a majority, and y has a longer log than the others.
     @Test
-    void joiningReplicaLeadsIfNobodyElseCanWin() {
+    void joiningReplicaLeadsIfNoOtherReplicaCanWin() {
         Move move = new Move(Safeguards.ALL);
         follow(move.joint, move.a, move.b, move.x, move.y);
         move.a.append("on a and y");
         TestReplica.settle(move.a, move.y);
         List.of(move.b, move.x, move.y).forEach(one -> one.unreachable.add(move.a.node));
 
-        move.b.raft.want(false, move.b);
+        move.b.raft.requireLeader(false, move.b);
         TestReplica.settle(move.b, move.x, move.y);
         assertTrue(move.y.raft.isReady(), move.y.raft::toString);
     }

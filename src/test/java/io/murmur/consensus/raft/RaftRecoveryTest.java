@@ -39,7 +39,7 @@ final class RaftRecoveryTest {
 
     private static boolean isElected(List<TestReplica> all, int candidate) {
         TestReplica one = all.get(candidate);
-        one.raft.want(false, one);
+        one.raft.requireLeader(false, one);
         TestReplica.settle(all.toArray(TestReplica[]::new));
         return one.raft.isLeader();
     }
@@ -52,7 +52,7 @@ final class RaftRecoveryTest {
     }
 
     @Test
-    void theOnlyReplicaThatIsLeftIsElectedByEmptyOnesAlsoAfterItsRestart() {
+    void emptyReplicasElectSoleSurvivorAfterItsRestart() {
         List<TestReplica> all = TestReplica.ofOneLog(3, Safeguards.ALL);
         TestReplica left = all.getFirst();
         left.restartSuspended();
@@ -72,7 +72,7 @@ final class RaftRecoveryTest {
         RaftReplica restored = new RaftReplica(
                 step.node,
                 Replicas.first(List.of(leader, step.node)),
-                LogState.behindCheckpoint(
+                LogState.afterCheckpoint(
                         new RaftRecord.Ballot(1, null), 5, 1, new Membership(false, 1, 0), Safeguards.ALL),
                 new RaftSettings(50, 100, 1 << 20, 100, 1 << 10, Safeguards.ALL),
                 new SplittableRandom(1));

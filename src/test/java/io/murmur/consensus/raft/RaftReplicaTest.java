@@ -36,15 +36,15 @@ class RaftReplicaTest {
     }
 
     @Test
-    void electsLeaderThatSomebodyWants() {
-        a.raft.want(false, a);
+    void electsLeaderOnDemand() {
+        a.raft.requireLeader(false, a);
         TestReplica.settle(a, b, c);
         assertTrue(a.raft.isReady());
         assertEquals(a.node, c.raft.leader());
     }
 
     @Test
-    void doesNothingWhenNobodyWantsAnything() {
+    void idleGroupSendsNothing() {
         a.lead(b, c);
         a.pass(1_000);
         TestReplica.settle(a, b, c);
@@ -56,7 +56,7 @@ class RaftReplicaTest {
 
     /// A duplicate acknowledgement does not prove that a later message has arrived.
     @Test
-    void tellsIdleFollowerWhatIsCommittedUntilItHasHeard() {
+    void resendsCommitIndexToIdleFollowerUntilAcknowledged() {
         a.lead(b, c);
         long index = a.append("x");
         a.sync();
@@ -87,7 +87,7 @@ class RaftReplicaTest {
 
     /// An entry that is on only one disk is lost with that disk.
     @Test
-    void followerAcknowledgesWhatIsOnItsDisk() {
+    void followerAcknowledgesOnlySyncedEntries() {
         three(Safeguards.without(Safeguard.APPEND_IS_SYNCED));
         a.lead(b, c);
         long index = a.append("x");
@@ -125,7 +125,7 @@ class RaftReplicaTest {
 
     /// Figure 8 of the Raft paper: an entry of an earlier term may still be replaced although a majority holds it.
     @Test
-    void commitsEarlierTermsWithItsOwn() {
+    void commitsEarlierTermsOnlyWithEntryOfOwnTerm() {
         assertEquals(0, commitOfEarlierTermByCounting(Safeguards.ALL));
         assertTrue(commitOfEarlierTermByCounting(Safeguards.without(Safeguard.COMMIT_OWN_TERM)) > 0);
     }
@@ -140,7 +140,7 @@ class RaftReplicaTest {
         a.restart();
         // a becomes leader again, and sends the old entry and its first new entry. Only the old entry arrives.
         a.unreachable.add(c.node);
-        a.raft.want(false, a);
+        a.raft.requireLeader(false, a);
         a.deliver(b);
         b.deliver(a);
         a.deliver(b);
@@ -166,9 +166,9 @@ class RaftReplicaTest {
 
     /// A late message has fewer entries than the follower's log.
     @Test
-    void keepsWhatLateMessageLacks() {
+    void lateMessageDoesNotTruncateLog() {
         assertEquals(3, lengthAfterLateMessage(Safeguards.ALL));
-        Safeguards without = Safeguards.without(Safeguard.CUT_WHERE_TERMS_DIFFER);
+        Safeguards without = Safeguards.without(Safeguard.TRUNCATE_ONLY_ON_CONFLICT);
         assertEquals(2, lengthAfterLateMessage(without));
     }
 
@@ -184,7 +184,7 @@ class RaftReplicaTest {
     }
 
     @Test
-    void tellsVoteWhenItIsOnDisk() {
+    void sendsVoteOnlyAfterSync() {
         assertEquals(1, leadersOfOneTerm(Safeguards.ALL));
         assertEquals(2, leadersOfOneTerm(Safeguards.without(Safeguard.VOTE_IS_SYNCED)));
     }
@@ -208,7 +208,7 @@ class RaftReplicaTest {
     }
 
     @Test
-    void replicaThatMayHaveForgottenItsVoteGivesNone() {
+    void replicaThatMayHaveForgottenItsVoteDoesNotVote() {
         c.restartBlank();
         c.raft.receive(a.node, new RaftMessage.AskVote(1, 0, 0, false), c);
         c.sync();
@@ -226,8 +226,8 @@ class RaftReplicaTest {
         a.lead(b, c);
         b.unreachable.add(a.node);
         c.unreachable.add(a.node);
-        b.raft.want(false, b);
-        c.raft.want(false, c);
+        b.raft.requireLeader(false, b);
+        c.raft.requireLeader(false, c);
         List<TestReplica.Sent> trialOfC = List.copyOf(c.sent);
         c.sent.clear();
         b.deliver(c);
@@ -253,15 +253,15 @@ class RaftReplicaTest {
     }
 
     @Test
-    void deniesVoteToWhoLacksEntries() {
+    void deniesVoteToCandidateThatLacksEntries() {
         a.lead(b);
         a.append("x");
         TestReplica.settle(a, b);
         b.unreachable.add(a.node);
-        c.raft.want(false, c);
+        c.raft.requireLeader(false, c);
         TestReplica.settle(b, c);
         assertFalse(c.raft.isLeader());
-        b.raft.want(false, b);
+        b.raft.requireLeader(false, b);
         TestReplica.settle(b, c);
         assertTrue(b.raft.isReady());
         assertEquals(b.raft.lastIndex(), c.raft.lastIndex());
@@ -284,7 +284,7 @@ class RaftReplicaTest {
         a.lead(b, c);
         long term = a.raft.term();
         c.unreachable.add(a.node);
-        c.raft.want(false, c);
+        c.raft.requireLeader(false, c);
         TestReplica.settle(a, b, c);
         assertTrue(a.raft.isLeader());
         assertEquals(term, c.raft.term());
@@ -295,16 +295,16 @@ class RaftReplicaTest {
     @Test
     void replacesLeaderWhoseDiskHangs() {
         a.lead(b, c);
-        b.raft.want(true, b);
+        b.raft.requireLeader(true, b);
         b.deliver(a);
         b.pass(TestReplica.PATIENCE_MILLIS);
-        b.raft.want(true, b);
+        b.raft.requireLeader(true, b);
         b.deliver(c);
         c.deliver(b);
         assertFalse(b.raft.isLeader(), "the third one has not asked the leader yet");
         c.pass(TestReplica.PATIENCE_MILLIS);
         b.pass(10 * TestReplica.PATIENCE_MILLIS);
-        b.raft.want(true, b);
+        b.raft.requireLeader(true, b);
         TestReplica.settle(b, c);
         assertTrue(b.raft.isReady());
     }
@@ -312,10 +312,10 @@ class RaftReplicaTest {
     @Test
     void leaderWithGoodDiskStays() {
         a.lead(b, c);
-        b.raft.want(true, b);
+        b.raft.requireLeader(true, b);
         TestReplica.settle(a, b, c);
         b.pass(TestReplica.PATIENCE_MILLIS);
-        b.raft.want(true, b);
+        b.raft.requireLeader(true, b);
         TestReplica.settle(a, b, c);
         assertTrue(a.raft.isLeader());
     }
@@ -356,7 +356,7 @@ class RaftReplicaTest {
     /// Otherwise a minority would never become idle.
     @Test
     void staysQuietAfterAPreVoteThatHasFailed() {
-        a.raft.want(false, a);
+        a.raft.requireLeader(false, a);
         a.sent.clear();
         a.pass(2 * TestReplica.PATIENCE_MILLIS);
         assertFalse(a.raft.isCampaigning());
@@ -404,7 +404,7 @@ class RaftReplicaTest {
     }
 
     @Test
-    void followerWithoutForgottenEntriesNeedsRows() {
+    void followerThatNeedsCompactedEntriesNeedsSnapshot() {
         a.lead(b);
         a.append("x".repeat(1 + TestReplica.LAG_BYTES));
         TestReplica.settle(a, b);
@@ -428,11 +428,11 @@ class RaftReplicaTest {
         b.sync();
         a.restart();
         b.sent.clear();
-        a.raft.want(false, a);
+        a.raft.requireLeader(false, a);
         TestReplica.settle(a, b);
         assertFalse(a.raft.isLeader());
         a.pass(10 * TestReplica.PATIENCE_MILLIS);
-        b.raft.want(false, b);
+        b.raft.requireLeader(false, b);
         TestReplica.settle(a, b);
         assertTrue(b.raft.isReady());
     }
@@ -456,7 +456,7 @@ class RaftReplicaTest {
 
     /// The replica has lost an election, and needs entries that the leader has compacted.
     @Test
-    void replicaInLaterTermIsLedAgain() {
+    void replicaInLaterTermFollowsLeaderAgain() {
         a.lead(b);
         a.append("x");
         TestReplica.settle(a, b);
@@ -479,7 +479,7 @@ class RaftReplicaTest {
     /// All disks were restored to older states. No replica may lead until an operator declares that no other disks
     /// exist.
     @Test
-    void newestOfWhatIsLeftLeads() {
+    void mostRecentSurvivorBecomesLeader() {
         a.lead(b, c);
         a.append("on all");
         TestReplica.settle(a, b, c);
@@ -487,24 +487,24 @@ class RaftReplicaTest {
         TestReplica.settle(a, c);
         List<TestReplica> all = List.of(a, b, c);
         all.forEach(TestReplica::restartSuspended);
-        b.raft.want(false, b);
+        b.raft.requireLeader(false, b);
         TestReplica.settle(a, b, c);
         assertTrue(all.stream().noneMatch(one -> one.raft.isLeader()));
         all.forEach(one -> one.raft.recover(Set.of(a.node, b.node, c.node)));
-        b.raft.want(false, b);
+        b.raft.requireLeader(false, b);
         TestReplica.settle(a, b, c);
         assertFalse(b.raft.isLeader(), "it lacks an entry");
         a.pass(1_000);
         b.pass(1_000);
-        a.raft.want(false, a);
+        a.raft.requireLeader(false, a);
         TestReplica.settle(a, b);
         assertFalse(a.raft.isLeader(), "c may have more");
         a.pass(1_000);
-        a.raft.want(false, a);
+        a.raft.requireLeader(false, a);
         TestReplica.settle(a, b, c);
         assertTrue(a.raft.isLeader() && a.raft.isMember());
         assertEquals(3, a.raft.lastIndex() - 1, "with an entry of its own term");
-        assertTrue(b.raft.asksForSnapshot(b) && b.raft.needsSnapshot());
+        assertTrue(b.raft.prepareSnapshotRequest(b) && b.raft.needsSnapshot());
         b.raft.installSnapshot(0, 0, b);
         a.pass(1_000);
         TestReplica.settle(a, b, c);
@@ -530,12 +530,12 @@ class RaftReplicaTest {
         TestReplica.settle(a, b, c);
         all.forEach(TestReplica::restartSuspended);
         all.forEach(one -> one.raft.recover(Set.of(a.node, b.node, c.node)));
-        a.raft.want(false, a);
+        a.raft.requireLeader(false, a);
         TestReplica.settle(a, b, c);
         assertTrue(a.raft.isLeader());
 
         for (TestReplica filled : List.of(b, c)) {
-            assertTrue(filled.raft.asksForSnapshot(filled));
+            assertTrue(filled.raft.prepareSnapshotRequest(filled));
             filled.raft.installSnapshot(0, 0, filled);
             if (restarts) {
                 filled.sync();
@@ -543,22 +543,22 @@ class RaftReplicaTest {
             }
             filled.unreachable.add(a.node);
         }
-        b.raft.want(false, b);
+        b.raft.requireLeader(false, b);
         TestReplica.settle(b, c);
         return b.raft.isLeader();
     }
 
     /// A replica has voted and is waiting for its disk when one of its clients needs a leader.
     @Test
-    void tellsVoteThoughSomebodyWantsLeaderMeanwhile() {
+    void sendsPendingVoteAlthoughClientNeedsLeader() {
         a.lead(b, c);
         b.unreachable.add(a.node);
         c.unreachable.add(a.node);
-        b.raft.want(false, b);
+        b.raft.requireLeader(false, b);
         b.deliver(c);
         c.deliver(b);
         b.deliver(c);
-        c.raft.want(false, c);
+        c.raft.requireLeader(false, c);
         b.sync();
         c.sync();
         c.deliver(b);

@@ -35,7 +35,7 @@ final class RestartedFollowerTest {
     }
 
     @Test
-    void learnsWhatIsCommittedWithoutAnElection() {
+    void learnsCommitIndexWithoutElection() {
         long index = commitOne();
         follower().restart();
         assertFalse(follower().raft.isUpToDate());
@@ -66,7 +66,7 @@ final class RestartedFollowerTest {
     }
 
     @Test
-    void electsALeaderOnlyIfItMayStand() {
+    void electsLeaderOnlyIfAllowedToCampaign() {
         long index = commitOne();
         group.forEach(TestReplica::restart);
         follower().raft.seekLeader(false, follower());
@@ -87,7 +87,7 @@ final class RestartedFollowerTest {
     }
 
     @Test
-    void learnsThatItsDiskLacksWhatItHasAcknowledged() {
+    void detectsLossOfAcknowledgedEntries() {
         assertTrue(noticesRollback(Safeguards.ALL));
         assertFalse(noticesRollback(Safeguards.without(Safeguard.NOTICE_SHRUNK_LOG)));
     }

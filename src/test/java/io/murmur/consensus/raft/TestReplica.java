@@ -51,7 +51,7 @@ final class TestReplica implements RaftStep {
 
     private RaftReplica start(boolean isMember) {
         LogState state =
-                LogState.behindCheckpoint(new RaftRecord.Ballot(0, null), 0, 0, Membership.first(isMember), safeguards);
+                LogState.afterCheckpoint(new RaftRecord.Ballot(0, null), 0, 0, Membership.first(isMember), safeguards);
         synced.forEach(state::apply);
         var settings = new RaftSettings(RESEND_MILLIS, PATIENCE_MILLIS, 1 << 20, 100, LAG_BYTES, safeguards);
         return new RaftReplica(node, Replicas.first(members), state, settings, new SplittableRandom(node.bits()));
@@ -140,7 +140,7 @@ final class TestReplica implements RaftStep {
                 one.unreachable.add(leader);
             }
         }
-        raft.want(false, this);
+        raft.requireLeader(false, this);
         settle(all);
         for (TestReplica one : all) {
             one.unreachable.clear();

@@ -83,7 +83,7 @@ final class Transcript {
 
     private void runAt(Node node, String verb, String argument) {
         switch (verb) {
-            case "want" -> node.step(raft -> raft.want(false, node));
+            case "want" -> node.step(raft -> raft.requireLeader(false, node));
             case "elect" -> group.elect(node);
             case "append" ->
                 node.step(raft -> {

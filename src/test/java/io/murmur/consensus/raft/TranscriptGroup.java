@@ -101,7 +101,7 @@ final class TranscriptGroup {
     /// Runs an election without showing it. The first messages of the new leader are shown, and stay in flight.
     void elect(Node candidate) {
         detail = Detail.NONE;
-        candidate.step(raft -> raft.want(false, candidate));
+        candidate.step(raft -> raft.requireLeader(false, candidate));
         exchange(running(), candidate.raft::isLeader);
         assertTrue(candidate.raft.isLeader(), () -> TranscriptText.of(candidate.id) + " was not elected");
     }
@@ -147,7 +147,7 @@ final class TranscriptGroup {
         }
 
         private RaftReplica recover() {
-            LogState state = LogState.behindCheckpoint(
+            LogState state = LogState.afterCheckpoint(
                     new RaftRecord.Ballot(0, null), 0, 0, Membership.first(startedAsVoter), Safeguards.ALL);
             synced.forEach(state::apply);
             return new RaftReplica(id, replicas, state, SETTINGS, new SplittableRandom(id.bits()));

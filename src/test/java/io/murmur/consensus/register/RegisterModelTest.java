@@ -44,7 +44,7 @@ class RegisterModelTest {
                     switch (proposer) {
                         case Proposer.Preparing phase -> plus(sent, phase.request());
                         case Proposer.Accepting phase -> plus(sent, phase.request());
-                        case Proposer.Chosen _, Proposer.Outdone _ -> sent;
+                        case Proposer.Chosen _, Proposer.Preempted _ -> sent;
                     },
                     attempts + more,
                     proposer instanceof Proposer.Chosen(var value) ? plus(chosen, value) : chosen);
@@ -77,7 +77,7 @@ class RegisterModelTest {
     private List<State> next(State state) {
         List<State> next = new ArrayList<>();
         for (int node = 0; node < 2 && state.attempts < ATTEMPTS; node++) {
-            long round = state.proposers.get(node) instanceof Proposer.Outdone(var last) ? last + 1 : 1;
+            long round = state.proposers.get(node) instanceof Proposer.Preempted(var last) ? last + 1 : 1;
             Ballot ballot = new Ballot(round, new NodeId(node), state.attempts);
             next.add(state.with(node, Proposer.begin(ballot, Value.of("value " + state.attempts)), 1));
         }
@@ -103,7 +103,7 @@ class RegisterModelTest {
     }
 
     private @Nullable State withTwoValues() {
-        Proposer idle = new Proposer.Outdone(0);
+        Proposer idle = new Proposer.Preempted(0);
         State begin = new State(
                 List.of(Acceptor.NEW, Acceptor.NEW, Acceptor.NEW), List.of(idle, idle), Set.of(), 0, Set.of());
         return new StateSearch<>(this::next).first(begin, state -> {
@@ -119,7 +119,7 @@ class RegisterModelTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"KEEP_PROMISE", "PROPOSE_WHAT_MAY_BE_CHOSEN"})
+    @EnumSource(names = {"KEEP_PROMISE", "PROPOSE_LATEST_ACCEPTED"})
     void choosesTwoWithout(Safeguard off) {
         safeguards = Safeguards.without(off);
         assertNotNull(withTwoValues());

@@ -85,7 +85,7 @@ class EpochAgreementTest {
         private void hear(NodeId from, EpochMessage message) {
             switch (message) {
                 case EpochMessage.Ask ask -> agreement.answer(from, ask, this);
-                case EpochMessage.Said said -> agreement.hear(from, said, this);
+                case EpochMessage.Said said -> agreement.onReply(from, said, this);
                 case EpochMessage.Decided(var formed) -> agreement.learn(formed, this);
                 case EpochMessage.Known _,
                         EpochMessage.Join _,
@@ -137,14 +137,14 @@ class EpochAgreementTest {
     }
 
     @Test
-    void epochIsDecidedTwiceIfBlankStewardSpeaks() {
+    void epochIsDecidedTwiceIfBlankStewardVotes() {
         decideAndForget(Safeguards.without(Safeguard.BLANK_STEWARD_IS_SILENT));
         assertEquals(2, nodes.get(2).epoch());
         assertNotEquals(nodes.get(0).agreement.formed(), nodes.get(2).agreement.formed());
     }
 
     @Test
-    void blankStewardSpeaksAgainWhenOthersHaveChosenItsProposal() {
+    void blankStewardVotesAgainAfterItsProposalIsChosen() {
         Node blank = new Node(1, 2, Safeguards.ALL);
         nodes.set(1, blank);
         assertTrue(blank.agreement.needsEpoch(recovery));
@@ -155,7 +155,7 @@ class EpochAgreementTest {
     }
 
     @Test
-    void recoveryNamesNewStewardsIfAllThatAreLeftAnswer() {
+    void recoveryNamesNewStewardsIfAllSurvivorsReply() {
         Node left = nodes.get(2);
         left.propose(2, 3);
         assertEquals(1, left.epoch());
@@ -196,7 +196,7 @@ class EpochAgreementTest {
 
     /// The proposer's request overtakes the heartbeat that announces the recovery.
     @Test
-    void restoredStewardsSpeakAgainEvenIfTheyHearOfTheRecoveryLate() {
+    void restoredStewardsVoteAgainEvenIfTheyLearnOfRecoveryLate() {
         TreeMap<NodeId, Long> named = new TreeMap<>();
         for (int place = 0; place < 3; place++) {
             nodes.set(place, new Node(place, 2, Safeguards.ALL));

@@ -74,7 +74,7 @@ final class EpochFormatTest {
     }
 
     @Test
-    void refusesAnAnswerAsARequestAndTextsThatWouldSpoilTheLog() {
+    void refusesReplyAsRequestAndTextsUnsafeForLog() {
         for (byte[] bytes : List.of(
                 HexFormat.of().parseHex("01" + "07" + "00" + LATER_HEX + "04"),
                 EpochFormat.encode(new EpochMessage.Rejected("two\nlines")),
@@ -99,7 +99,7 @@ final class EpochFormatTest {
     }
 
     @Test
-    void refusesChangedPromisesOrReadsWhatTheySay() {
+    void refusesChangedPromisesUnlessCanonical() {
         for (int seed = 0; seed < 5_000; seed++) {
             Foreign.assertRefusedOrCanonical(
                     EpochFormat.encode(PROMISE),

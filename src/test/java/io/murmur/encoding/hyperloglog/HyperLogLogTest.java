@@ -87,7 +87,7 @@ class HyperLogLogTest {
     }
 
     @Test
-    void theUnionEqualsOneThatSawAllElements() {
+    void unionEqualsHyperLogLogOfAllElements() {
         assertEquals(numbers(0, 20_000), union(numbers(0, 12_000), numbers(9_000, 20_000)));
         assertEquals(numbers(0, 20), union(numbers(0, 12), numbers(9, 20)));
         assertTrue(numbers(0, 20).includes(numbers(3, 9)));
@@ -112,7 +112,7 @@ class HyperLogLogTest {
     }
 
     @Test
-    void readsItsBytesAndStoresSmallSetsCompactly() {
+    void roundTripsAndStoresSmallSetsCompactly() {
         for (int seed = 0; seed < SEEDS; seed++) {
             HyperLogLog registers = random(new Random(seed));
             assertEquals(registers, read(bytes(registers)), "seed " + seed);
@@ -147,7 +147,7 @@ class HyperLogLogTest {
     }
 
     @Test
-    void readsTheRedisFormatItWrote() {
+    void roundTripsThroughRedisFormat() {
         for (int seed = 0; seed < SEEDS; seed++) {
             HyperLogLog registers = random(new Random(seed));
             assertEquals(registers, RedisForm.read(RedisForm.write(registers)), "seed " + seed);
@@ -177,7 +177,7 @@ class HyperLogLogTest {
     }
 
     @Test
-    void refusesBytesThatAreNoRedisHyperLogLog() {
+    void rejectsBytesThatAreNotARedisHyperLogLog() {
         List<byte[]> others = new ArrayList<>(List.of(
                 new byte[0],
                 "HYLL".getBytes(StandardCharsets.ISO_8859_1),

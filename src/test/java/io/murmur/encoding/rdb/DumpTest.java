@@ -39,7 +39,7 @@ final class DumpTest {
         return switch (content) {
             case Content.Text(var value) -> new String(value.bytes(), StandardCharsets.ISO_8859_1);
             case Content.ExpiringHash _, Content.Items _, StreamContent _ -> content.toString();
-            case Content.Unserved(var what) -> "refused: " + what;
+            case Content.Unsupported(var what) -> "refused: " + what;
             case Content.Elements(var type, var held) -> {
                 StringBuilder textOf = new StringBuilder(type.toString()).append('{');
                 held.forEach((name, value) -> textOf.append(name)
@@ -64,9 +64,9 @@ final class DumpTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = FIXTURES, delimiter = '|', quoteCharacter = '\'', maxCharsPerColumn = 8_192)
-    void writesAgainWhateverItReadsOfAnyType(String form, String held, String dump) {
+    void canRewriteEveryDumpThatItReads(String form, String held, String dump) {
         boolean isUnserved = held.matches("refused: (?!a list|a stream|a hash).*");
-        assertEquals(isUnserved, DumpReader.readAnyType(bytes(dump), LIMITS) instanceof Content.Unserved, form);
+        assertEquals(isUnserved, DumpReader.readAnyType(bytes(dump), LIMITS) instanceof Content.Unsupported, form);
         Random random = new Random(1);
         for (int round = 0; round < 300; round++) {
             byte[] damaged = bytes(dump);
@@ -78,7 +78,7 @@ final class DumpTest {
             } catch (MalformedBytes _) {
                 continue;
             }
-            if (!(content instanceof Content.Unserved)) {
+            if (!(content instanceof Content.Unsupported)) {
                 assertEquals(content, DumpReader.readAnyType(DumpWriter.write(content), LIMITS), form);
             }
         }
@@ -92,7 +92,7 @@ final class DumpTest {
         Content expected = new Content.ExpiringHash(
                 held, Map.of(Value.of("a"), 4_102_444_800_000L, Value.of("c"), 4_102_444_800_500L));
         assertEquals(expected, DumpReader.readAnyType(bytes(dump), LIMITS), form);
-        writesAgainWhateverItReadsOfAnyType(form, "", dump);
+        canRewriteEveryDumpThatItReads(form, "", dump);
     }
 
     /// Redis 5 and all later versions accept these bytes.

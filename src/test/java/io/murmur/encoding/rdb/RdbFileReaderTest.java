@@ -111,7 +111,7 @@ final class RdbFileReaderTest {
     }
 
     @Test
-    void reportsKeysThatMurmurCannotHaveAndGoesOn() {
+    void reportsUnsupportedKeysAndContinues() {
         List<RdbEntry> entries =
                 read(fileOf(List.of(KEYS.getFirst(), key(16, "far", 1, new Content.Text(A)), KEYS.get(1))), 50);
         assertTrue(((RdbEntry.Foreign) entries.get(0)).reason().contains("too large"));
@@ -126,7 +126,7 @@ final class RdbFileReaderTest {
     }
 
     @Test
-    void readsTypeTwentyTwoOfValkeyInItsOwnWay() {
+    void readsValkeyVariantOfType22() {
         BytesWriter hash = entry(RdbType.VALKEY_HASH_EXPIRING)
                 .raw(new byte[] {1, 1, 'a', 1, 'a'})
                 .i64(Long.reverseBytes(50));
@@ -137,7 +137,7 @@ final class RdbFileReaderTest {
 
     /// The stream is empty and has no groups. One producer has sent one id.
     @Test
-    void readsTheStreamsOfRedisEight() {
+    void readsRedis8Streams() {
         BytesWriter stream = entry(RdbType.STREAM_5)
                 .raw(new byte[] {0, 0, 9, 0, 0, 0, 0, 0, 4, 0})
                 .raw(new byte[] {60, 60, 1, 1, 'p', 1, 1, 'i', 9, 0, 1, 0});
@@ -148,7 +148,7 @@ final class RdbFileReaderTest {
     }
 
     @Test
-    void readsAStreamThatStatesTooManyEntries() {
+    void readsStreamThatDeclaresTooManyEntries() {
         assertEquals("", lossesOf(streamStating(1, 1)));
         assertTrue(lossesOf(streamStating(1, 3)).contains("XLEN"));
         assertEquals(STREAM.entries(), ((StreamContent) contentOf(streamStating(1, 3))).entries());
@@ -228,7 +228,7 @@ final class RdbFileReaderTest {
     }
 
     @Test
-    void namesTheKeyThatHasDataOfAModule() {
+    void reportsKeyWithModuleData() {
         BytesWriter body =
                 new BytesWriter(64).u8(RdbOpcode.KEY_METADATA).u8(1).i32(9).u8(0);
         List<RdbEntry> entries =
@@ -238,7 +238,7 @@ final class RdbFileReaderTest {
     }
 
     @Test
-    void acceptsOnlyTheEndMarkOfRedisAfterTheChecksum() {
+    void acceptsOnlyRedisEndMarkerAfterChecksum() {
         String good = new String(fileOf(KEYS), StandardCharsets.ISO_8859_1);
         assertEquals(KEYS.size(), read(bytes(good + "0f".repeat(20))).size());
         for (String rest : List.of("f".repeat(39), "f".repeat(41), "*".repeat(40))) {
@@ -247,7 +247,7 @@ final class RdbFileReaderTest {
     }
 
     @Test
-    void namesWhatIsWrongWithAFile() {
+    void explainsWhyFileIsInvalid() {
         byte[] good = fileOf(KEYS);
         assertRefused("empty", new byte[0]);
         assertRefused("gzip", new byte[] {0x1f, (byte) 0x8b, 8, 0});
@@ -261,7 +261,7 @@ final class RdbFileReaderTest {
     }
 
     @Test
-    void noticesEveryChangedBit() {
+    void detectsEveryFlippedBit() {
         byte[] good = fileOf(KEYS);
         // A version below 5 has no checksum, but then the file continues after its end.
         for (int bit = 0; bit < good.length * Byte.SIZE; bit++) {
@@ -273,7 +273,7 @@ final class RdbFileReaderTest {
 
     /// Without a checksum, the damaged bytes also reach the parsers of values.
     @Test
-    void endsWithEntriesOrAnErrorWhateverTheBytes() {
+    void returnsEntriesOrKnownErrorForAnyBytes() {
         byte[] good = fileOf(KEYS);
         Arrays.fill(good, good.length - Long.BYTES, good.length, (byte) 0);
         SplittableRandom random = new SplittableRandom(60);

@@ -55,7 +55,7 @@ final class RdbFileWriterTest {
     }
 
     @Test
-    void needsRedisSevenTwoOnlyForActiveTimes() {
+    void needsRedis72OnlyForConsumerActiveTimes() {
         StreamId zero = new StreamId(0, 0);
         var neverActive = new StreamContent.Consumer(Value.of("c"), 5, -1, List.of());
         Content stream = new StreamContent(

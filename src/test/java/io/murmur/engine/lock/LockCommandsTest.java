@@ -11,7 +11,7 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class LockCommandsTest implements Surroundings {
+final class LockCommandsTest implements CommandEnvironment {
 
     private final CommandTable table;
     private final TreeMap<Key, Item> rows = new TreeMap<>();
@@ -71,7 +71,7 @@ final class LockCommandsTest implements Surroundings {
         keys.changes().forEach((key, item) -> rows.compute(key, (_, _) -> item));
         keys.notices().forEach(notice -> events.add(((Notice.KeyEvent) notice).event()));
         return switch (reply) {
-            case Reply.Whole(var number) -> Long.toString(number);
+            case Reply.Int(var number) -> Long.toString(number);
             case Reply.Failure(var code, var sentence) -> code + " " + sentence;
             case Reply.Simple(var text) -> text;
             case Reply.Bulk bulk -> Value.ofOwned(bulk.bytes()).toString();
@@ -109,7 +109,7 @@ final class LockCommandsTest implements Surroundings {
     }
 
     @Test
-    void leavesOtherValuesAlone() {
+    void doesNotChangeValuesThatAreNotLocks() {
         run("SET door ann");
         assertEquals("nil", run("KV.LOCK door ann 100"));
         assertEquals("0", run("KV.UNLOCK door 1"));
@@ -170,12 +170,12 @@ final class LockCommandsTest implements Surroundings {
     }
 
     @Test
-    void issuesGrowingTokensWhateverTheClockSays() {
+    void tokensIncreaseEvenIfClockGoesBack() {
         assertNeeds(Safeguard.TOKEN_EXCEEDS_LAST, this::growsWhenTheClockGoesBack);
     }
 
     @Test
-    void jumpsForwardAfterDataLoss() {
+    void tokensIncreaseAfterDataLoss() {
         assertNeeds(Safeguard.TOKEN_FOLLOWS_TIME, this::growsAfterDataLoss);
     }
 
@@ -185,7 +185,7 @@ final class LockCommandsTest implements Surroundings {
     }
 
     @Test
-    void staysExactInADoubleWithAClockFarAhead() {
+    void tokensFitInADoubleEvenIfClockIsFarAhead() {
         millis = Long.MAX_VALUE / 2;
         long token = Long.parseLong(run("KV.LOCK a ann 100"));
         assertTrue(token < 1L << 53);
@@ -236,7 +236,7 @@ final class LockCommandsTest implements Surroundings {
     }
 
     @Test
-    void waitsUntilAllNodesKnowLocks() {
+    void rejectsLocksUntilAllNodesSupportThem() {
         hasLocks = false;
         assertStarts("NOTSUPPORTED not all members", run("KV.LOCK door ann 100"));
         assertStarts("NOTSUPPORTED not all members", run("KV.FENCE 1 SET k v"));

@@ -61,12 +61,12 @@ final class CatalogTest {
     }
 
     @Test
-    void editBeatsConcurrentDelete() {
+    void editWinsOverConcurrentDelete() {
         assertEquals(Map.of("f.txt", "new"), joined(edited("a", Map.of()), edited("b", Map.of("f.txt", "new"))));
     }
 
     @Test
-    void equalEditsAreNoConflict() {
+    void identicalEditsDoNotConflict() {
         Map<String, String> files = Map.of("f.txt", "new");
         assertEquals(files, joined(edited("a", files), edited("b", files)));
     }
@@ -82,14 +82,14 @@ final class CatalogTest {
     }
 
     @Test
-    void fileMakesRoomForADirectory() {
+    void fileIsRenamedIfItConflictsWithADirectory() {
         assertEquals(
                 Map.of("d.conflict-a-1", "file", "d/e/f", "below"),
                 joined(edited("a", Map.of("d", "file")), edited("b", Map.of("d/e/f", "below"))));
     }
 
     @Test
-    void conflictNameFitsAFileSystem() {
+    void conflictNameStaysWithinFileNameLimit() {
         String longest = Character.toString(0x1F600).repeat(62) + ".txt";
         String name = new Catalog.Version("5f1c9e0ab37d", 1_000_000, longest, "x", 0)
                 .renamed()

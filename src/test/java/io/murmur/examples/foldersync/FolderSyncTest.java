@@ -151,7 +151,7 @@ final class FolderSyncTest {
     }
 
     @Test
-    void onlyChangedChunksTravel() throws Exception {
+    void transfersOnlyChangedChunks() throws Exception {
         Machine a = machine("large", 0);
         Machine b = machine("large", 1);
         byte[] bytes = ChunkTest.randomBytes(4 << 20);

@@ -74,7 +74,7 @@ final class FolderTest {
     }
 
     @Test
-    void followsNoSymbolicLink() throws IOException {
+    void doesNotFollowSymbolicLinks() throws IOException {
         Files.createSymbolicLink(root.resolve("directory"), outside);
         Files.createSymbolicLink(root.resolve("file"), outside.resolve("f"));
         for (String name : List.of("directory", "directory/f", "directory/new/f", "file")) {

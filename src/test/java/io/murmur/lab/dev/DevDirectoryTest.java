@@ -117,14 +117,14 @@ final class DevDirectoryTest {
     }
 
     @Test
-    void dropsSettingsOfSingleNodesFromEnvironment() {
+    void dropsPerNodeSettingsFromEnvironment() {
         Map<String, String> environment = new TreeMap<>(Map.of(
                 "MURMUR_NODE_NAME", "x",
                 "MURMUR_PORTS_REDIS", "1",
                 "MURMUR_CLUSTER_NODES", "x=y:1",
                 "MURMUR_LOG_LEVEL", "debug",
                 "PATH", "/bin"));
-        ChildNode.forgetPlaces(environment);
+        ChildNode.removePerNodeVariables(environment);
         assertEquals(Map.of("MURMUR_LOG_LEVEL", "debug", "PATH", "/bin"), environment);
     }
 
@@ -158,7 +158,7 @@ final class DevDirectoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void keepsTheNamespacesOfThePlaygroundAsTheClusterWasFormed(boolean wasWanted) throws Exception {
+    void keepsPlaygroundNamespacesFromFirstStart(boolean wasWanted) throws Exception {
         folder.write(nodes(3), null, Map.of(), wasWanted);
         NodeSettings formed = NodeSettings.load(nodes(3).getFirst().config(), Map.of());
         assertEquals(wasWanted, formed.cluster().terms().settings().contains("play-three-phase"));

@@ -18,7 +18,7 @@ final class StatusDisplayTest {
         board.show(List.of("a starting", "b starting"));
         board.show(List.of("a starting", "b starting"));
         board.show(List.of("a starting", "b ready"));
-        board.say("Done.");
+        board.printMessage("Done.");
         assertEquals("a starting\nb starting\nb ready\nDone.\n", written.toString());
     }
 
@@ -28,7 +28,7 @@ final class StatusDisplayTest {
         board.show(List.of("a starting", "b starting"));
         board.show(List.of("a starting", "b starting"));
         board.show(List.of("a starting", "b ready"));
-        board.say("Done.");
+        board.printMessage("Done.");
         assertEquals(
                 "<?7l>a starting\nb starting\n<?7h>"
                         + "\r<2A><J><?7l>a starting\nb ready\n<?7h>"

@@ -14,7 +14,7 @@ final class HistoryTest {
     private final List<Recorded> twoWrites = List.of(raft.write("old", 0, 10), raft.write("new", 20, 30));
 
     @Test
-    void callsAReadStaleOnlyIfANewerWriteWasAcknowledgedBeforeIt() {
+    void readIsStaleOnlyIfNewerWriteWasAcknowledgedBeforeIt() {
         History history = new History(twoWrites);
         assertTrue(history.isStale(raft.read(40, "old")));
         assertTrue(history.isStale(raft.read(15)));
@@ -26,7 +26,7 @@ final class HistoryTest {
     }
 
     @Test
-    void acceptsEitherOfTwoOverlappingWritesAndALateUnknownOne() {
+    void acceptsEitherOverlappingWriteOrLateWriteWithUnknownOutcome() {
         History history = new History(List.of(
                 raft.write(0, "unknown", 0, 1, Recorded.Outcome.UNKNOWN),
                 raft.write("slow", 2, 50),
@@ -51,7 +51,7 @@ final class HistoryTest {
     }
 
     @Test
-    void findsAReadThatGoesBackAndATransactionThatIsSeenInPart() {
+    void findsNonMonotonicReadAndPartlyVisibleTransaction() {
         Recorded old = twoWrites.getFirst();
         Recorded newer = twoWrites.getLast();
         assertEquals(

@@ -107,7 +107,7 @@ final class FaultProxyTest {
     }
 
     @Test
-    void cutsOnlyTheCallerThatItHasRecognisedByItsId() throws IOException {
+    void cutAffectsOnlySenderWithMatchingNodeId() throws IOException {
         assertPasses(connect(), frameOf(0, linkPort(0)));
         proxy.set(0, CALLEE, LinkQuality.PERFECT.cut(true));
         Connection cut = connect();
@@ -121,7 +121,7 @@ final class FaultProxyTest {
     }
 
     @Test
-    void keepsTheOrderUnderJitterAndDeliversAllBeforeTheEnd() throws IOException {
+    void keepsOrderUnderJitterAndDeliversEverythingBeforeClosing() throws IOException {
         proxy.set(0, CALLEE, new LinkQuality(2, 2, 0.01, false));
         Connection connection = connect();
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
@@ -134,7 +134,7 @@ final class FaultProxyTest {
     }
 
     @Test
-    void endsAConnectionThatSendsSomethingElse() throws IOException {
+    void closesConnectionWithUnknownProtocol() throws IOException {
         Connection connection = connect();
         connection.caller().getOutputStream().write("GET ".getBytes(StandardCharsets.UTF_8));
         assertEquals(0, connection.callee().getInputStream().readAllBytes().length);
@@ -142,7 +142,7 @@ final class FaultProxyTest {
     }
 
     @Test
-    void readsAnyBytesAsAMessageWithoutFailing() {
+    void parsesArbitraryBytesWithoutFailing() {
         RandomGenerator random = new SplittableRandom(1);
         byte[] valid = frameOf(0, 1);
         int recognised = 0;
@@ -161,7 +161,7 @@ final class FaultProxyTest {
     }
 
     @Test
-    void drawsDelaysFromTheJitterAndTheLoss() {
+    void delaysReflectJitterAndLoss() {
         RandomGenerator random = new SplittableRandom(1);
         LinkQuality quality = new LinkQuality(20, 4, 0.1, false);
         double[] millis = DoubleStream.generate(() -> quality.delayNanos(100, random) / 1e6)

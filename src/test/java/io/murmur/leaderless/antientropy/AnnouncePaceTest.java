@@ -41,20 +41,20 @@ final class AnnouncePaceTest {
     }
 
     @Test
-    void comeEachIntervalWhileSomebodyWasNotHeardToAgree() {
+    void announcesEachIntervalUntilAllPeersAgree() {
         pace.agrees(A);
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), turnsUntil(5));
     }
 
     @Test
-    void getRareWhereAllAgree() {
+    void backsOffWhenAllPeersAgree() {
         pace.agrees(A);
         pace.agrees(B);
         assertEquals(List.of(0L, 2L, 6L, 14L, 22L, 30L), turnsUntil(30));
     }
 
     @Test
-    void comeOftenAgainSinceAReplicaHasChanged() {
+    void resetsIntervalWhenReplicaChanges() {
         pace.agrees(A);
         pace.agrees(B);
         turnsUntil(15);
@@ -63,7 +63,7 @@ final class AnnouncePaceTest {
     }
 
     @Test
-    void comeOftenAgainSinceSomebodyDiffers() {
+    void resetsIntervalWhenPeerDiffers() {
         pace.agrees(A);
         pace.agrees(B);
         turnsUntil(15);

@@ -79,7 +79,7 @@ class ExchangeTest {
     }
 
     @Test
-    void whoHoldTheSameAgreeAndFetchNothing() {
+    void equalNodesAgreeAndFetchNothing() {
         writeBoth(0, KEYS);
         assertTrue(agree(16, 10_000));
         assertEquals(0, dialogue.objects());
@@ -89,7 +89,7 @@ class ExchangeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 10, 360, 361, KEYS / 2, KEYS})
-    void whatOneMissesIsFoundByClocks(int missing) {
+    void clocksFindMissedWrites(int missing) {
         writeBoth(0, KEYS - missing);
         writeTo(a, KEYS - missing, KEYS);
         assertTrue(become(MINUTES));
@@ -99,7 +99,7 @@ class ExchangeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 10, 360, 361, KEYS / 2, KEYS})
-    void whatOneLostIsFoundByTrees(int lost) {
+    void treesFindLostRows(int lost) {
         writeBoth(0, KEYS);
         for (int number = 0; number < lost; number++) {
             b.lose(key(number));
@@ -134,7 +134,7 @@ class ExchangeTest {
     }
 
     @Test
-    void goesOnWhileTheOtherIsWrittenTo() {
+    void progressesWhilePeerReceivesWrites() {
         start(new ExchangeSettings(1_000, 500, 500, 4, 1024, 1 << 20, 60_000, 64, 256, Safeguards.ALL));
         writeTo(a, 0, 500);
         Random random = new Random(5);
@@ -147,7 +147,7 @@ class ExchangeTest {
     }
 
     @Test
-    void aQuestionThatIsLostIsAskedAgain() {
+    void retriesLostRequest() {
         Random random = new Random(3);
         dialogue.loses(_ -> random.nextInt(4) == 0);
         writeTo(a, 0, 300);
@@ -156,7 +156,7 @@ class ExchangeTest {
     }
 
     @Test
-    void breaksOffWhenNobodyAnswersAndBeginsAgain() {
+    void abortsWithoutReplyAndRestarts() {
         writeTo(a, 0, 300);
         dialogue.loses(message -> message instanceof SyncReply);
         assertFalse(become(20_000));
@@ -168,7 +168,7 @@ class ExchangeTest {
     /// An event whose row cannot be read stays missing, and must not be treated as superseded. The other events
     /// arrive.
     @Test
-    void whatThePeerCannotReadStaysMissing() {
+    void eventThatPeerCannotReadStaysMissing() {
         writeBoth(0, 100);
         writeTo(a, 100, 200);
         a.spoil(key(150));
@@ -181,7 +181,7 @@ class ExchangeTest {
     /// Regression test for simulation seed 252, in which a node adopted an event that it had refused to store. The
     /// other partitions do not wait for that event.
     @Test
-    void whatCannotBeStoredIsNotAdopted() {
+    void doesNotAdoptEventThatCannotBeStored() {
         writeBoth(0, 100);
         writeTo(a, 0, 100);
         b.spoil(key(50));
@@ -201,7 +201,7 @@ class ExchangeTest {
 
     /// The second write supersedes the first one, but cannot be stored.
     @Test
-    void whatSupersededAnEventIsStoredBeforeTheEventIsAdopted() {
+    void storesSupersedingWriteBeforeAdoptingEvent() {
         assertFalse(adoptsWithoutStoring(Safeguards.ALL));
         assertTrue(adoptsWithoutStoring(Safeguards.without(Safeguard.ADOPT_WHEN_STORED)));
     }
@@ -219,7 +219,7 @@ class ExchangeTest {
 
     /// Every second event of one key reaches both nodes. This leaves more gaps than one round can scan or adopt.
     @Test
-    void aClockOfManyGapsIsCaughtUpWith() {
+    void catchesUpWithClockThatHasManyGaps() {
         Key key = key(0);
         for (int event = 0; event < 2_000; event++) {
             long counter = next(key);
@@ -233,7 +233,7 @@ class ExchangeTest {
     }
 
     @Test
-    void fetchesNoFasterThanItMay() {
+    void respectsFetchRateLimit() {
         start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 20_000, 60_000, 64, 256, Safeguards.ALL));
         writeTo(a, 0, 1_000);
         long bytes = 1_000L * a.rowOf(key(0)).encoded().length;

@@ -48,7 +48,7 @@ class FillMachineTest {
     /// With W = 1 the node needs both other replicas. It has caught up with C when B, which never replied, is
     /// declared lost.
     @Test
-    void goesOnWhenTheOneThatItStillNeedsIsDeclaredLost() {
+    void continuesWhenLastRequiredReplicaIsDeclaredLost() {
         ClusterState cluster = inJointStage(node -> !node.equals(B));
         FillMachine machine = machine(1, Safeguards.ALL);
         run(machine, new FillMachine.Input.Ticked(0, false), cluster);

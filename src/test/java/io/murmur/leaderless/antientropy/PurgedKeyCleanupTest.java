@@ -71,7 +71,7 @@ class PurgedKeyCleanupTest {
     }
 
     @Test
-    void dropsWhatThePeersHaveSeenGo() {
+    void dropsKeysThatPeersHavePurged() {
         oldCopy.needs(1);
         assertTrue(dialogue.runUntil(this::weeds, MINUTE));
         assertEquals(StoredObject.ABSENT, oldCopy.rowOf(PURGED));
@@ -82,7 +82,7 @@ class PurgedKeyCleanupTest {
 
     /// The restored node may hold the only copy of a row that one peer has lost.
     @Test
-    void dropsNothingThatTooFewHaveSeenGo() {
+    void keepsKeyThatTooFewPeersHavePurged() {
         oldCopy.misses(new NodeId(0xC));
         oldCopy.needs(2);
         StoredObject before = oldCopy.rowOf(PURGED);
@@ -101,7 +101,7 @@ class PurgedKeyCleanupTest {
     /// Another peer has purged the key, and the clock adopted from that peer covers the delete. This peer has not
     /// purged it yet.
     @Test
-    void takesInWhatSupersedesThoughClocksDoNotAskForIt() {
+    void mergesSupersedingEventThatClockAlreadyCovers() {
         peer.write(WRITER, 5, KEPT, Value.of("newer"));
         oldCopy.write(WRITER, 5, KEPT, Value.of("newer"));
         oldCopy.lose(KEPT);
@@ -113,16 +113,16 @@ class PurgedKeyCleanupTest {
     }
 
     @Test
-    void whoLostNothingDropsNothing() {
+    void nodeWithoutDataLossDropsNothing() {
         StoredObject before = oldCopy.rowOf(PURGED);
         assertFalse(dialogue.runUntil(this::weeds, 5_000));
         assertEquals(before, oldCopy.rowOf(PURGED));
     }
 
     @Test
-    void takesNoKeyThatIsWrittenMeanwhileForEqual() {
+    void doesNotTreatConcurrentlyWrittenKeyAsEqual() {
         assertFalse(agreesWhileKeyIsWritten(Safeguards.ALL));
-        assertTrue(agreesWhileKeyIsWritten(Safeguards.without(Safeguard.AGREE_WHEN_WEEDED)));
+        assertTrue(agreesWhileKeyIsWritten(Safeguards.without(Safeguard.AGREE_AFTER_DROPPING_PURGED)));
     }
 
     /// The only key that differs changes between the two comparisons of keys.
@@ -142,7 +142,7 @@ class PurgedKeyCleanupTest {
     }
 
     @Test
-    void aPeerThatCannotReadSettlesNothing() {
+    void peerWithUnreadableRowDoesNotCompleteCleanup() {
         oldCopy.needs(1);
         peer.spoil(PURGED);
         assertTrue(dialogue.runUntil(this::weeds, MINUTE));
@@ -156,8 +156,8 @@ class PurgedKeyCleanupTest {
     }
 
     @Test
-    void withoutTheRuleThePeerGetsBackWhatItPurged() {
-        begin(Safeguards.without(Safeguard.WEED_AFTER_LOSS));
+    void withoutSafeguardPurgedKeyReturnsToPeer() {
+        begin(Safeguards.without(Safeguard.DROP_PURGED_AFTER_LOSS));
         oldCopy.needs(1);
         assertTrue(dialogue.runUntil(() -> peer.rowOf(PURGED).isAlive(), MINUTE));
     }

@@ -60,7 +60,7 @@ class RebuildTest {
     @Test
     void catchingUpAloneIsNotEnough() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
-        Rebuild careless = Rebuild.of(() -> 2, Safeguards.without(Safeguard.WEED_AFTER_LOSS));
+        Rebuild careless = Rebuild.of(() -> 2, Safeguards.without(Safeguard.DROP_PURGED_AFTER_LOSS));
         for (Rebuild each : List.of(bootstrap, careless)) {
             each.note(new ExchangeNotice.CaughtUp(B, List.of(0, 1)));
             each.note(new ExchangeNotice.CaughtUp(C, List.of(0, 1)));
@@ -72,9 +72,9 @@ class RebuildTest {
     /// A key that B has purged was kept, because C had to confirm the purge too. Then W rises, and B alone would be
     /// enough.
     @Test
-    void quorumThatChangesMeanwhileTakesAnotherCleanup() {
+    void quorumChangeRequiresAnotherCleanup() {
         Rebuild careful = Rebuild.of(() -> 3, Safeguards.ALL);
-        Rebuild careless = Rebuild.of(() -> 3, Safeguards.without(Safeguard.WEED_WITH_ENOUGH));
+        Rebuild careless = Rebuild.of(() -> 3, Safeguards.without(Safeguard.DROP_PURGED_WITH_QUORUM));
         List.of(careful, careless).forEach(each -> each.note(weeded(B, false, 0, 1)));
         assertFalse(careful.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));
@@ -91,7 +91,7 @@ class RebuildTest {
     }
 
     @Test
-    void noMoreThanTheOthersThereAre() {
+    void requiresAtMostAllOtherReplicas() {
         Rebuild bootstrap = Rebuild.of(() -> 1, Safeguards.ALL);
         bootstrap.note(agreed(C, 0, 1));
         assertFalse(bootstrap.isDone(CLUSTER));
@@ -100,13 +100,13 @@ class RebuildTest {
     }
 
     @Test
-    void aNodeThatIsAloneHasNobodyToAsk() {
+    void singleNodeIsRebuiltImmediately() {
         PartitionMap alone = Planner.first(List.of(SELF), new Partitions(2), 1);
         assertTrue(Rebuild.of(() -> 1, Safeguards.ALL).isDone(ClusterState.of(SELF, alone)));
     }
 
     @Test
-    void theSwitchMakesOneEnough() {
+    void withoutSafeguardOnePeerIsEnough() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.without(Safeguard.BOOTSTRAP_FROM_ENOUGH));
         bootstrap.note(agreed(B, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
@@ -115,7 +115,7 @@ class RebuildTest {
     /// The other nodes may lack data too. Rows that the clocks do not cover are found only by waiting until the
     /// nodes agree.
     @Test
-    void whoIsLeftWaitsForAllThatAreLeft() {
+    void survivorWaitsForAllOtherSurvivors() {
         Rebuild bootstrap = Rebuild.among(Set.of(SELF, B, C), C::equals, Safeguards.ALL);
         Rebuild careless = Rebuild.among(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
         for (Rebuild each : List.of(bootstrap, careless)) {
@@ -129,7 +129,7 @@ class RebuildTest {
     }
 
     @Test
-    void whoIsLeftAloneHasNobodyToWaitFor() {
+    void soleSurvivorDoesNotWait() {
         assertTrue(Rebuild.among(Set.of(SELF), _ -> true, Safeguards.ALL).isDone(CLUSTER));
     }
 }

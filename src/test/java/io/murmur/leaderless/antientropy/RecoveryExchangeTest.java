@@ -58,7 +58,7 @@ class RecoveryExchangeTest {
     /// This includes events that a node created itself. No clock covers them, because the node continues under a
     /// new incarnation.
     @Test
-    void eachHoldsWhatBothHeldBeforeTheySpeak() {
+    void bothNodesHoldAllDataBeforeServing() {
         a.write(WRITER_C, 1, Key.of("both have it"), Value.of("v"));
         a.write(WRITER_A, 1, Key.of("only a has it"), Value.of("v"));
         b.write(WRITER_C, 1, Key.of("both have it"), Value.of("v"));
@@ -70,7 +70,7 @@ class RecoveryExchangeTest {
 
     /// B's backup is newer: the key was deleted and purged after A's had been made.
     @Test
-    void whatTheNewerBackupHasSeenGoStaysGone() {
+    void keyPurgedInNewerBackupStaysDeleted() {
         Key key = Key.of("deleted");
         a.write(WRITER_C, 1, key, Value.of("v"));
         b.write(WRITER_C, 1, key, Value.of("v"));

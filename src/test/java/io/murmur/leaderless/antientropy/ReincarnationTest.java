@@ -61,13 +61,13 @@ class ReincarnationTest {
     }
 
     @Test
-    void isWholeOnlyWithWhatItTookForSkipped() {
+    void rebuildRecoversWritesMarkedAsVoid() {
         assertEquals(KEYS, heldWhenWhole(Safeguards.ALL));
     }
 
     @Test
-    void withoutForgettingItsPastItLacksWrites() {
-        assertEquals(LEFT, heldWhenWhole(Safeguards.without(Safeguard.FORGET_OWN_PAST)));
+    void losesWritesIfOldIncarnationClockIsKept() {
+        assertEquals(LEFT, heldWhenWhole(Safeguards.without(Safeguard.FORGET_OWN_EARLIER_EVENTS)));
     }
 
     /// B and C acknowledged a write. Then B loses the write while C is unreachable. A never had it.
@@ -88,7 +88,7 @@ class ReincarnationTest {
     }
 
     @Test
-    void isNotWholeWhileOneIsAwayWhoMayHoldMore() {
+    void rebuildWaitsForUnreachableReplicaThatMayHoldMore() {
         assertFalse(isWholeWithoutC(Safeguards.ALL));
         assertTrue(isWholeWithoutC(Safeguards.without(Safeguard.BOOTSTRAP_FROM_ENOUGH)));
     }

@@ -46,7 +46,7 @@ class ScrubTest {
     private boolean declines;
 
     private ScrubMachine machine(ScrubSettings settings) {
-        return new ScrubMachine(cluster, settings, new DialogueTable(1).keep(), 3);
+        return new ScrubMachine(cluster, settings, new DialogueTable(1).openPermanent(), 3);
     }
 
     @BeforeEach
@@ -106,7 +106,7 @@ class ScrubTest {
     }
 
     @Test
-    void takesItsTimeForAWalkThroughEverything() {
+    void spreadsFullScanOverConfiguredPeriod() {
         scrub = machine(new ScrubSettings(80_000, 1L << 30, 4_096));
         run(45_000);
         assertTrue(rows() > KEYS / 4 && rows() < 3 * KEYS / 4, rows() + " rows in half of the time");
@@ -117,7 +117,7 @@ class ScrubTest {
     }
 
     @Test
-    void readsNoFasterThanItMay() {
+    void respectsReadRateLimit() {
         scrub = machine(new ScrubSettings(1_000, 10_000, 1_024));
         run(10_000);
         long bytes = noticed(ScrubNotice.Read.class).stream()
@@ -127,7 +127,7 @@ class ScrubTest {
     }
 
     @Test
-    void findsWhatCannotBeReadAndWhatIsGone() {
+    void findsUnreadableAndMissingRows() {
         scrub = machine(new ScrubSettings(8_000, 1L << 30, 1 << 20));
         node.spoil(key(5));
         node.hide(key(6));
@@ -140,7 +140,7 @@ class ScrubTest {
     }
 
     @Test
-    void whatWasNotReadDoesNotCountAsRead() {
+    void declinedScanDoesNotCountAsRead() {
         scrub = machine(new ScrubSettings(8_000, 1L << 30, 1 << 20));
         declines = true;
         run(20_000);
@@ -148,7 +148,7 @@ class ScrubTest {
     }
 
     @Test
-    void asksAgainWhenNobodyAnswers() {
+    void retriesWithoutReply() {
         scrub = machine(new ScrubSettings(8_000, 1L << 30, 1 << 20));
         answers = false;
         run(5_000);

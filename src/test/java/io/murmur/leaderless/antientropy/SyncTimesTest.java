@@ -23,7 +23,7 @@ class SyncTimesTest {
     }
 
     @Test
-    void whereNotAllCanBeComparedEachGetsItsTurn() {
+    void rotatesPartitionsWhenNotAllFitInOneRound() {
         assertEquals(List.of(0, 1), turnOf(5, 2));
         assertEquals(List.of(2, 3), turnOf(5, 2));
         assertEquals(List.of(0, 4), turnOf(5, 2));
@@ -31,7 +31,7 @@ class SyncTimesTest {
     }
 
     @Test
-    void whereAllCanBeComparedAllAre() {
+    void comparesAllPartitionsWhenTheyFit() {
         assertEquals(List.of(0, 1), turnOf(2, 2));
     }
 }

@@ -138,7 +138,7 @@ class AuditTest {
     }
 
     @Test
-    void replicasThatHoldTheSameAgreeAndEachSaysSo() {
+    void equalReplicasAllReportAgreement() {
         AuditReport report = audit(true);
         assertEquals(Verdict.AGREED, report.verdict());
         assertEquals(16, report.partitions().size());
@@ -163,7 +163,7 @@ class AuditTest {
     }
 
     @Test
-    void whoDoesNotAnswerNeverCountsAsAgreeing() {
+    void silentReplicaNeverCountsAsAgreeing() {
         away.add(C);
         AuditReport report = audit(true);
         assertEquals(Verdict.INCOMPLETE, report.verdict());
@@ -172,7 +172,7 @@ class AuditTest {
     }
 
     @Test
-    void whoIsKnownToBeAwayIsNotWaitedFor() {
+    void doesNotWaitForUnreachableReplica() {
         notAsked.add(C);
         away.add(C);
         breakOffMillis = 5_000;
@@ -183,7 +183,7 @@ class AuditTest {
     }
 
     @Test
-    void whoGoesAwayBeforeItHasReadItsRowsLeavesThemUnread() {
+    void isIncompleteIfReplicaLeavesBeforeReadingRows() {
         leavesBeforeReading = true;
         AuditReport report = audit(true);
         assertEquals(Verdict.INCOMPLETE, report.verdict());
@@ -191,14 +191,14 @@ class AuditTest {
     }
 
     @Test
-    void whoDoesNotReadItsRowsLeavesThemUnread() {
+    void isIncompleteIfReplicaDoesNotReadRows() {
         unreadable.add(B);
         assertEquals(Verdict.INCOMPLETE, audit(true).verdict());
         assertEquals(Verdict.AGREED, audit(false).verdict());
     }
 
     @Test
-    void whatTimeWasTooShortForIsNotSaid() {
+    void isIncompleteAfterTimeout() {
         breakOffMillis = 5;
         AuditReport report = audit(true);
         assertEquals(Verdict.INCOMPLETE, report.verdict());
@@ -207,7 +207,7 @@ class AuditTest {
 
     /// The audit times out before it can examine the difference, but it has already found the damage.
     @Test
-    void damageIsSaidAlsoWhereTimeWasTooShortForTheRest() {
+    void reportsDamageDespiteTimeout() {
         write(KEYS, List.of(A, B));
         int other = KEYS + 1;
         while (partitions.of(key(other)) != partitions.of(key(KEYS))) {
@@ -221,7 +221,7 @@ class AuditTest {
 
     /// The first comparison happens long after the audit starts, and finds a write in flight.
     @Test
-    void oneReplicaAwayAndAWriteOnItsWayAreNoDifference() {
+    void unreachableReplicaAndWriteInFlightAreNoDifference() {
         away.add(C);
         int[] last = {KEYS, (int) write(KEYS, List.of(A))};
         meanwhile = () -> {
@@ -234,7 +234,7 @@ class AuditTest {
     }
 
     @Test
-    void whoLacksDataNeverCountsAsAgreeing() {
+    void rebuildingReplicaNeverCountsAsAgreeing() {
         lacking.add(C);
         AuditReport report = audit(false);
         assertEquals(Verdict.INCOMPLETE, report.verdict());
@@ -242,7 +242,7 @@ class AuditTest {
     }
 
     @Test
-    void aWriteThatOneReplicaDoesNotHaveIsNamed() {
+    void reportsWriteMissingOnOneReplica() {
         write(KEYS, List.of(A, B));
         AuditReport.DifferingKey named =
                 only(audit(false), Verdict.DIFFERENT).keys().getFirst();
@@ -252,7 +252,7 @@ class AuditTest {
     }
 
     @Test
-    void aRowThatOneReplicaLostIsNamedThoughClocksAreEqual() {
+    void reportsLostRowDespiteEqualClocks() {
         node(B).lose(key(7));
         AuditReport.Partition found = only(audit(false), Verdict.DIFFERENT);
         assertEquals(
@@ -261,7 +261,7 @@ class AuditTest {
     }
 
     @Test
-    void aRowThatRottedIsFoundByReadingOnly() {
+    void findsCorruptRowOnlyByReadingRows() {
         node(B).spoil(key(7));
         assertEquals(Verdict.AGREED, audit(false).verdict());
         AuditReport.Partition found = only(audit(true), Verdict.DAMAGED);
@@ -274,7 +274,7 @@ class AuditTest {
 
     /// Imitates a copy of the data directory that lacks a row, but whose tree still includes the row.
     @Test
-    void aRowThatWentUnnoticedIsNamedByReading() {
+    void findsSilentlyLostRowByReadingRows() {
         node(B).hide(key(7));
         assertEquals(Verdict.AGREED, audit(false).verdict());
         AuditReport.Partition found = only(audit(true), Verdict.DAMAGED);
@@ -288,7 +288,7 @@ class AuditTest {
     /// C is always one write behind in one partition. Its clock never matches the others, but no key differs for
     /// long.
     @Test
-    void whatIsJustBeingWrittenIsNoDifference() {
+    void writesInFlightAreNoDifference() {
         int[] last = {KEYS, (int) write(KEYS, List.of(A, B))};
         Random random = new Random(4);
         meanwhile = () -> {

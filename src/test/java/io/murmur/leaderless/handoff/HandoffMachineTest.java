@@ -90,7 +90,7 @@ class HandoffMachineTest {
     private final Set<Key> unreadable = new TreeSet<>();
     private final List<HandoffNotice> notices = new ArrayList<>();
     private final List<ReplicaRequest.FillVoid> filled = new ArrayList<>();
-    private final HandoffMachine machine = new HandoffMachine(SELF, SETTINGS, new DialogueTable(7).keep());
+    private final HandoffMachine machine = new HandoffMachine(SELF, SETTINGS, new DialogueTable(7).openPermanent());
     private Runnable whenListed = () -> {};
     private long millis;
     private long purgeEpoch;
@@ -151,7 +151,7 @@ class HandoffMachineTest {
         }
         switch (message) {
             case ReplicaRequest request -> step(new HandoffInput.Replied(to, changed(to, request)));
-            case SyncRequest request -> step(new HandoffInput.Told(to, told(to, request)));
+            case SyncRequest request -> step(new HandoffInput.Answered(to, told(to, request)));
             default -> throw new AssertionError("nobody answers " + message);
         }
     }
@@ -212,7 +212,7 @@ class HandoffMachineTest {
     }
 
     @Test
-    void whatIsKeptComesHome() {
+    void deliversHintedKeysToReplicas() {
         at(D).hold(KEY, object(dot(WRITER, 1)));
         at(D).clock.addRange(SELF, 1, 4);
         at(D).hold(OTHER, object(dot(SELF, 4)));
@@ -225,7 +225,7 @@ class HandoffMachineTest {
         assertTrue(at(D).rows.isEmpty());
         assertEquals(List.of(new HandoffNotice.HandedOff(0, 2)), notices);
         int told = filled.size();
-        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.checkIntervalMillis());
         assertEquals(told, filled.size(), "it is told once");
     }
 
@@ -240,14 +240,14 @@ class HandoffMachineTest {
         pass(SETTINGS.answerMillis());
         silent.clear();
 
-        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.checkIntervalMillis());
 
         assertEquals(4, at(B).clock.appliedOf(SELF).contiguousTo());
     }
 
     /// B was notified of event 1 and has lost its disk. A is unreachable, and C never had the row.
     @Test
-    void tellsNobodyOfAnEventWhoseRowItHasReleased() {
+    void doesNotAnnounceEventWhoseRowWasReleased() {
         at(D).hold(KEY, object(dot(SELF, 1)));
         reachable.remove(C);
         pass(0);
@@ -256,7 +256,7 @@ class HandoffMachineTest {
         reachable.remove(A);
         at(D).hold(OTHER, object(dot(SELF, 2)));
 
-        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.checkIntervalMillis());
 
         assertTrue(at(C).clock.covers(dot(SELF, 2)));
         assertFalse(at(C).clock.covers(dot(SELF, 1)));
@@ -291,14 +291,14 @@ class HandoffMachineTest {
         at(D).clock.addRange(SELF, 1, 4);
         at(A).clock.addRange(SELF, 1, 4);
         for (int round = 0; round < 10; round++) {
-            pass(SETTINGS.lookMillis());
+            pass(SETTINGS.checkIntervalMillis());
         }
         assertEquals(Map.of(), machine.emptied());
         assertEquals(List.of(), filled);
 
         at(B).clock.addRange(SELF, 1, 4);
-        pass(SETTINGS.lookMillis());
-        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.checkIntervalMillis());
+        pass(SETTINGS.checkIntervalMillis());
         assertEquals(Map.of(0, 1L), machine.emptied());
     }
 
@@ -314,7 +314,7 @@ class HandoffMachineTest {
         assertEquals(object(dot(SELF, 1)), at(D).row(KEY));
 
         reachable.add(B);
-        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.checkIntervalMillis());
         assertEquals(object(dot(SELF, 1)), at(B).row(KEY));
         assertTrue(at(D).rows.isEmpty());
     }
@@ -326,7 +326,7 @@ class HandoffMachineTest {
         pass(0);
         assertEquals(StoredObject.ABSENT, at(A).row(KEY));
         reachable.add(B);
-        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.checkIntervalMillis());
         assertEquals(object(dot(SELF, 1)), at(B).row(KEY));
         assertEquals(StoredObject.ABSENT, at(C).row(KEY));
         assertTrue(at(D).rows.isEmpty());
@@ -334,7 +334,7 @@ class HandoffMachineTest {
 
     /// That replica gets the key from the other replicas, whose clocks show that it exists.
     @Test
-    void anReplicaThatDoesNotTakeItIsNotToldThatNothingIsMissing() {
+    void doesNotFillGapAtReplicaThatMissedTheRow() {
         at(D).hold(KEY, object(dot(SELF, 1)));
         silent.add(C);
         pass(0);
@@ -342,13 +342,13 @@ class HandoffMachineTest {
         assertTrue(at(D).rows.isEmpty());
         silent.clear();
         assertEquals(0, at(C).clock.appliedOf(SELF).contiguousTo());
-        pass(SETTINGS.lookMillis());
-        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.checkIntervalMillis());
+        pass(SETTINGS.checkIntervalMillis());
         assertEquals(0, at(C).clock.appliedOf(SELF).contiguousTo());
     }
 
     @Test
-    void keepsItWhereTooFewTakeIt() {
+    void keepsRowIfTooFewReplicasStoreIt() {
         at(D).hold(KEY, object(dot(SELF, 1)));
         silent.addAll(List.of(B, C));
         pass(0);
@@ -358,7 +358,7 @@ class HandoffMachineTest {
     }
 
     @Test
-    void whatEnoughReplicasHaveSeenGoStaysAway() {
+    void doesNotRestoreEventThatEnoughReplicasPurged() {
         at(D).hold(KEY, object(dot(WRITER, 1), dot(SELF, 1)));
         List.of(A, B, C).forEach(replica -> at(replica).clock.add(dot(WRITER, 1)));
         pass(0);
@@ -386,7 +386,7 @@ class HandoffMachineTest {
     }
 
     @Test
-    void whatCannotBeReadStaysAndTheRestComesHome() {
+    void keepsUnreadableRowAndDeliversTheRest() {
         at(D).hold(KEY, object(dot(SELF, 1)));
         at(D).hold(OTHER, object(dot(WRITER, 1)));
         unreadable.add(KEY);
@@ -398,7 +398,7 @@ class HandoffMachineTest {
 
     /// The replicas have not yet been notified that no event before the new one is missing.
     @Test
-    void whatIsNamedMeanwhileWaitsForTheNextRound() {
+    void eventCreatedDuringRoundWaitsForNextRound() {
         at(D).hold(KEY, object(dot(SELF, 1)));
         whenListed = () -> {
             whenListed = () -> {};
@@ -407,13 +407,13 @@ class HandoffMachineTest {
         pass(0);
         assertEquals(object(dot(SELF, 2)), at(D).row(KEY));
         assertTrue(at(A).row(KEY).holds(dot(SELF, 2)), "but it is visible there");
-        pass(SETTINGS.lookMillis());
+        pass(SETTINGS.checkIntervalMillis());
         assertTrue(at(D).rows.isEmpty());
         assertEquals(2, at(A).clock.appliedOf(SELF).contiguousTo());
     }
 
     @Test
-    void aNodeThatLacksDataSpeaksOfNothing() {
+    void rebuildingNodeHandsOffNothing() {
         at(D).hold(KEY, object(dot(SELF, 1)));
         step(new HandoffInput.Ticked(false));
         assertEquals(StoredObject.ABSENT, at(A).row(KEY));

@@ -76,7 +76,7 @@ class CoordinatorMachineTest {
 
     private List<Output<Outcome>> tell(CoordinatorInput input) {
         coordinator.on(input, cluster(), new Now(millis * 1_000_000, 0), out);
-        coordinator.left(millis * 1_000_000);
+        coordinator.messagesSent(millis * 1_000_000);
         return out.drain();
     }
 
@@ -89,7 +89,7 @@ class CoordinatorMachineTest {
     }
 
     private List<Output<Outcome>> spoke(NodeId from, PeerMessage message) {
-        return tell(new CoordinatorInput.PeerSpoke(from, message, ServiceTime.unknown(0)));
+        return tell(new CoordinatorInput.PeerMessageReceived(from, message, ServiceTime.unknown(0)));
     }
 
     private static ClientOperation get(Key key) {
@@ -115,7 +115,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void asksItselfFirstThenWhoIsReachableThenTheOthers() {
+    void asksItselfThenReachableReplicasThenOthers() {
         assertEquals(List.of(A, C), receivers(submit(get(KEY))));
         reachable.remove(C);
         assertEquals(List.of(A, B), receivers(submit(get(KEY))));
@@ -140,7 +140,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void refusesALargeObjectWhileReadsHoldTooMuchButNeverASmallOne() {
+    void rejectsOnlyLargeObjectsWhenReadMemoryIsFull() {
         StoredObject large = OperationHarness.object(A, 1, "x".repeat(400));
         StoredObject small = OperationHarness.object(A, 1, "x");
         long first = read(submit(get(KEY)).getFirst()).routing().correlation();
@@ -159,7 +159,7 @@ class CoordinatorMachineTest {
 
     /// Replicas that differ each send an object.
     @Test
-    void neverRefusesAReadForWhatItHoldsItself() {
+    void neverRejectsReadBecauseOfItsOwnMemoryUse() {
         long correlation = read(submit(get(KEY)).getFirst()).routing().correlation();
         assertEquals(
                 List.of(),
@@ -177,7 +177,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void carriesOutAWriteOfItsOwnPartition() {
+    void executesWriteToOwnPartition() {
         ReplicaRequest.CreateEvent create =
                 message(ReplicaRequest.CreateEvent.class, submit(put(KEY)).getFirst());
         assertEquals(70, create.routing().epoch());
@@ -196,7 +196,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void refusesAtOnceWhatTooFewReplicasCanBeReachedFor() {
+    void rejectsImmediatelyIfTooFewReplicasAreReachable() {
         reachable.clear();
         reachable.add(A);
         assertEquals(List.of(failed(1, Failure.TOO_FEW_OWNERS)), submit(get(KEY)));
@@ -210,8 +210,8 @@ class CoordinatorMachineTest {
     /// Otherwise the duplicate might be rejected after the original was executed, and the rejection might arrive
     /// first.
     @Test
-    void aCopyOfWhatWasForwardedIsDropped() {
-        var forward = new CoordinatorInput.PeerSpoke(
+    void dropsDuplicateOfForwardedOperation() {
+        var forward = new CoordinatorInput.PeerMessageReceived(
                 D, new PeerMessage.Forward(9, serial(), put(KEY), 500), ServiceTime.unknown(0));
         assertFalse(tell(forward).isEmpty());
         assertEquals(List.of(), tell(forward));
@@ -220,7 +220,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void anReplicaThatDoesNotCountForwards() {
+    void replicaThatDoesNotCountForwardsOperations() {
         reachable.remove(A);
         assertEquals(List.of(C), receivers(submit(get(KEY))));
         assertEquals(List.of(C), receivers(submit(put(KEY))));
@@ -232,7 +232,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void refusesMoreThanItTakes() {
+    void rejectsOperationsAboveInFlightLimit() {
         for (int i = 0; i < 4; i++) {
             submit(get(KEY));
         }
@@ -268,7 +268,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void looksAForwardedWriteUpFirstAndAnswersWhoHandedItOver() {
+    void looksUpForwardedWriteAndRepliesToForwarder() {
         List<Output<Outcome>> outputs = spoke(D, new PeerMessage.Forward(9, serial(), put(KEY), 500));
         assertEquals(List.of(C, A, B), receivers(outputs));
         message(ReplicaRequest.Recall.class, outputs.getFirst());
@@ -286,7 +286,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void whatNobodySendsAgainIsNotLookedUp() {
+    void doesNotLookUpWriteThatIsNeverRetried() {
         var once = new ClientOperation.Put(
                 KEY, Mutation.set(Value.of("v")), null, OperationHarness.operation(1), AttemptCount.ONLY, 0);
         List<Output<Outcome>> outputs = spoke(D, new PeerMessage.Forward(9, serial(), once, 500));
@@ -295,7 +295,7 @@ class CoordinatorMachineTest {
 
     /// Every retry asks all replicas, including this one. This does not apply if the write needs two replicas.
     @Test
-    void isHandedAPassiveWriteWithoutLooking() {
+    void executesForwardedPassiveWriteWithoutLookup() {
         Key key = Key.of("passive:a");
         message(
                 ReplicaRequest.CreateEvent.class,
@@ -309,7 +309,7 @@ class CoordinatorMachineTest {
 
     /// There are so many streams that the first one is forgotten. A duplicate may then look like an original.
     @Test
-    void whatMayBeACopyIsLookedUp() {
+    void looksUpPossibleDuplicate() {
         ClientOperation.Put put = put(Key.of("passive:a"));
         List<Output<Outcome>> outputs = spoke(D, new PeerMessage.Forward(9, serial(), put, 500));
         message(ReplicaRequest.CreateEvent.class, outputs.getFirst());
@@ -334,7 +334,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void handsNothingOverThatWouldFailEverywhere() {
+    void doesNotForwardWriteThatWouldFailEverywhere() {
         assertEquals(
                 List.of(failed(1, Failure.TOO_MANY_SIBLINGS)),
                 refuseCreate(submit(put(KEY)), Refusal.TOO_MANY_SIBLINGS));
@@ -343,7 +343,7 @@ class CoordinatorMachineTest {
     /// A definite rejection must not become an unknown outcome. The node that receives the forwarded write needs W
     /// replicas without this one.
     @Test
-    void handsNothingOverThatTooFewOthersCanStore() {
+    void doesNotForwardWriteThatTooFewOthersCanStore() {
         List<Output<Outcome>> full = submit(put(KEY));
         List<Output<Outcome>> ahead = submit(put(KEY));
         List<Output<Outcome>> late = submit(put(KEY));
@@ -361,7 +361,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void handsNothingOnThatWasForwarded() {
+    void doesNotForwardTwice() {
         assertEquals(
                 List.of(OperationHarness.sent(D, new PeerMessage.Forwarded(9, new Outcome.Failed(Failure.TRY_AGAIN)))),
                 spoke(D, new PeerMessage.Forward(9, serial(), get(ELSEWHERE), 500)));
@@ -369,7 +369,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void looksIntoPartitionsItDoesNotOwnItself() {
+    void queriesReplicasOfOtherPartitionsDirectly() {
         List<Output<Outcome>> outputs = submit(new ClientOperation.Count(1));
         assertEquals(List.of(B), receivers(outputs));
         ReplicaRequest.Count count = message(ReplicaRequest.Count.class, outputs.getFirst());
@@ -380,7 +380,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void aLateReplyNeverMeetsTheNextRequest() {
+    void lateReplyDoesNotMatchNextRequest() {
         long first = read(submit(get(KEY)).getFirst()).routing().correlation();
         millis += 1000;
         assertEquals(List.of(failed(1, Failure.TRY_AGAIN)), tell(new CoordinatorInput.Ticked()));
@@ -396,7 +396,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void wantsAndTellsWhereTheTimeGoesOnlyWhenAsked() {
+    void tracesTimingOnlyWhenRequested() {
         for (boolean isDetailed : List.of(false, true)) {
             var trace = new OperationTrace(A, 0, isDetailed);
             var forwarded = tell(new CoordinatorInput.Submitted(++tickets, get(ELSEWHERE), 1000, trace));
@@ -415,7 +415,7 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void repliesOfTheBootBeforeSayNothing() {
+    void ignoresRepliesFromBeforeRestart() {
         long correlation = read(submit(get(KEY)).getFirst()).routing().correlation();
         CoordinatorMachine restarted = new CoordinatorMachine(cluster(), NAMESPACES, OperationHarness.SETTINGS, 6);
         restarted.on(
@@ -450,7 +450,7 @@ class CoordinatorMachineTest {
 
     /// Otherwise a replica that is unreachable for a long time would make this node reject its clients.
     @Test
-    void voidsAndClientsTakeNoPlacesFromEachOther() {
+    void voidsAndClientOperationsHaveSeparateLimits() {
         for (int i = 0; i < 5; i++) {
             tell(new CoordinatorInput.VoidFound(new ReplicaEvent.GapVoided(0, new ActorId(A, 1), 3 + i, 3 + i)));
         }

@@ -68,12 +68,12 @@ class DeliveryTest {
     }
 
     @Test
-    void sendsWhatHasChangedWhereThatSavesEnough() {
+    void sendsDeltaIfItSavesEnough() {
         assertEquals(List.of(sent(B, change()), sent(C, change())), write(LARGE, BEFORE));
     }
 
     @Test
-    void sendsAllOfASmallObjectAndOfANewOne() {
+    void sendsWholeObjectIfSmallOrNew() {
         StoredObject small = holding(member(2, "m"), ADDED);
         ReplicaRequest whole = merge(FIRST, small, dot(A, 3));
         assertEquals(List.of(sent(B, whole), sent(C, whole)), write(small, BEFORE));
@@ -81,7 +81,7 @@ class DeliveryTest {
     }
 
     @Test
-    void sendsAllOfItToWhoDoesNotKnowTheRest() {
+    void sendsWholeObjectToReplicaThatIsBehind() {
         write(LARGE, BEFORE);
         var behind = new ReplicaReply.Refused(CORRELATION | FIRST, Refusal.BEHIND);
         assertEquals(List.of(WHOLE_TO_C), stand.reply(C, behind));
@@ -89,7 +89,7 @@ class DeliveryTest {
 
     /// A node whose version does not support deltas is silent too.
     @Test
-    void sendsAllOfItToWhoIsSilent() {
+    void sendsWholeObjectToSilentReplica() {
         write(LARGE, BEFORE);
         stand.reply(C, stored(FIRST));
         assertEquals(List.of(WHOLE_TO_B), stand.afterMillis(OperationHarness.LIMITS.resendMillis()));

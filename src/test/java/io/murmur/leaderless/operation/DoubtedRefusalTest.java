@@ -92,7 +92,7 @@ class DoubtedRefusalTest {
     }
 
     @Test
-    void takesInWhatOthersKnowAndWritesThen() {
+    void mergesStateOfOtherReplicasThenWrites() {
         doubt();
         assertEquals(List.of(), holds(B, WRITTEN), "the own replica has not said what it holds");
         assertEquals(List.of(sent(A, merge(TAKE_IN, WRITTEN))), holds(A, StoredObject.ABSENT));
@@ -102,7 +102,7 @@ class DoubtedRefusalTest {
     }
 
     @Test
-    void asksThoseThatWereNotHeardAgainAndGivesUpAtTheDeadline() {
+    void retriesSilentReplicasUntilDeadline() {
         doubt();
         holds(A, StoredObject.ABSENT);
         assertEquals(List.of(B, C), receivers(stand.afterMillis(200)));
@@ -110,7 +110,7 @@ class DoubtedRefusalTest {
     }
 
     @Test
-    void refusesIfTheNewsWasPurgedHere() {
+    void refusesIfRemoteValueWasPurgedLocally() {
         doubt();
         holds(B, WRITTEN);
         holds(A, StoredObject.ABSENT);
@@ -126,8 +126,8 @@ class DoubtedRefusalTest {
 
     /// Without the safeguard, the client is told that the key does not exist although it does.
     @Test
-    void believesItsReplicaWithoutThatRule() {
-        var refused = refuse(Refusal.NO_SUCH_KEY, new Level(2, 2), Safeguards.without(Safeguard.SECOND_OPINION));
+    void withoutSafeguardTrustsLocalReplica() {
+        var refused = refuse(Refusal.NO_SUCH_KEY, new Level(2, 2), Safeguards.without(Safeguard.CONFIRM_REJECTION));
         assertEquals(List.of(failed(Failure.NO_SUCH_KEY)), refused);
     }
 }

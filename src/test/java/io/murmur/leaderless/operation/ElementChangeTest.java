@@ -133,7 +133,7 @@ class ElementChangeTest {
     }
 
     @Test
-    void aMemberThatNobodyHoldsIsNew() {
+    void memberThatNoReplicaHoldsIsNew() {
         StoredObject added = holding(element(dot(A, 1), OPERATION, KeyType.SET, "x"));
         begin(ADD, added, Safeguards.ALL);
         assertEquals(List.of(written(added, 1)), stand.reply(C, stored(FIRST)));
@@ -147,7 +147,7 @@ class ElementChangeTest {
     }
 
     @Test
-    void aFieldThatOthersHoldIsTakenInAndReplaced() {
+    void mergesAndReplacesFieldOfOtherReplicas() {
         Sibling own = element(dot(A, 5), OPERATION, KeyType.HASH, "x");
         begin(SET, holding(own), Safeguards.ALL);
         StoredObject theirs = holding(own, element(dot(B, 4), OperationHarness.operation(9), KeyType.HASH, "x"));
@@ -155,7 +155,7 @@ class ElementChangeTest {
     }
 
     @Test
-    void anElementThatOthersHoldIsTakenInAndRemoved() {
+    void mergesAndRemovesElementOfOtherReplicas() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, null);
         begin(REMOVE, holding(own), Safeguards.ALL);
         StoredObject theirs = holding(own, element(dot(B, 4), OperationHarness.operation(9), KeyType.SET, "x"));
@@ -174,7 +174,7 @@ class ElementChangeTest {
 
     /// The element was added after the removal, so it stays.
     @Test
-    void whatTheOwnReplicaHasPutSinceIsNeitherCountedNorRemoved() {
+    void laterLocalElementIsNeitherCountedNorRemoved() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, null);
         begin(REMOVE, holding(own), Safeguards.ALL);
         StoredObject theirs = holding(own, element(dot(A, 2), OperationHarness.operation(9), KeyType.SET, "x"));
@@ -193,7 +193,7 @@ class ElementChangeTest {
 
     /// The first round leaves the element in place, because other replicas may know that its expiry was extended.
     @Test
-    void whatHadEndedForTheOwnReplicaIsCountedIfItLivesAndRemovedInTheSecondRound() {
+    void locallyExpiredLiveElementIsCountedAndRemovedInSecondRound() {
         Sibling own = element(dot(A, 2), OPERATION, KeyType.SET, null);
         StoredObject left = holding(own, element(dot(B, 4), OperationHarness.operation(9), KeyType.SET, "x"));
         begin(REMOVE, left, Safeguards.ALL);
@@ -206,15 +206,15 @@ class ElementChangeTest {
 
     /// Without the safeguard, the client is told that the element was removed although it still exists.
     @Test
-    void leavesItIfItLearnsNothing() {
+    void withoutSafeguardRemovedElementRemains() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, null);
-        begin(REMOVE, holding(own), Safeguards.without(Safeguard.LEARN_OF_ELEMENTS));
+        begin(REMOVE, holding(own), Safeguards.without(Safeguard.REDO_STALE_ELEMENT_CHANGE));
         StoredObject theirs = holding(own, element(dot(B, 4), OperationHarness.operation(9), KeyType.SET, "x"));
         assertEquals(List.of(written(holding(own), 1)), stand.reply(B, beyond(theirs)));
     }
 
     @Test
-    void otherElementsOfOthersDoNotMatter() {
+    void ignoresUnrelatedElementsOfOtherReplicas() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, null);
         begin(REMOVE, holding(own), Safeguards.ALL);
         StoredObject theirs = holding(own, element(dot(B, 4), OperationHarness.operation(9), KeyType.SET, "y"));
@@ -226,12 +226,12 @@ class ElementChangeTest {
     }
 
     @Test
-    void whatWasPutIntoSomethingElseIsTakenBack() {
+    void revertsElementAddedToKeyOfOtherType() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, "x");
         begin(ADD, holding(own), Safeguards.ALL);
         StoredObject theirs = holdingAValueToo(own);
         assertEquals(List.of(sent(A, merge(LEARN, theirs))), stand.reply(B, beyond(theirs)));
-        var back = new ReplicaRequest.CreateEvent(routing(SECOND), KEY, ADD, null, OPERATION, Attempt.TAKE_BACK);
+        var back = new ReplicaRequest.CreateEvent(routing(SECOND), KEY, ADD, null, OPERATION, Attempt.REVERT);
         assertEquals(List.of(asked(A, back, 1000)), stand.reply(A, stored(LEARN)));
         stand.reply(A, created(SECOND, holding(element(dot(A, 2), OPERATION, KeyType.SET, null))));
         stand.reply(A, stored(SECOND));
@@ -241,16 +241,16 @@ class ElementChangeTest {
     /// Without the safeguard, the client is told that the element was added, but readers see a value of another
     /// type.
     @Test
-    void staysHiddenWithoutThatRule() {
+    void withoutSafeguardElementStaysHidden() {
         Sibling own = element(dot(A, 1), OPERATION, KeyType.SET, "x");
-        begin(ADD, holding(own), Safeguards.without(Safeguard.TAKE_BACK_WRONG_TYPE));
+        begin(ADD, holding(own), Safeguards.without(Safeguard.UNDO_WRONG_TYPE));
         assertEquals(List.of(written(holding(own), 1)), stand.reply(B, beyond(holdingAValueToo(own))));
     }
 
     /// Any write that extends the expiry was acknowledged earlier, so one of the replicas that replied would know
     /// it.
     @Test
-    void whatHasEndedIsTakenAwayWhenOthersHaveNothingToSay() {
+    void removesExpiredElementIfNoReplicaExtendsIt() {
         Sibling old = new Sibling(
                 dot(A, 1),
                 1,

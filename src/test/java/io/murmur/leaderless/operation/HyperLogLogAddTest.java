@@ -115,14 +115,14 @@ class HyperLogLogAddTest {
     }
 
     @Test
-    void whatNobodyHasSeenIsNew() {
+    void unseenElementIsNew() {
         StoredObject created = standing(2);
         begin(created, Safeguards.ALL);
         assertEquals(List.of(written(created, 1)), stand.reply(C, stored(FIRST)));
     }
 
     @Test
-    void whatTheOwnReplicaHasSeenIsNotNew() {
+    void elementSeenLocallyIsNotNew() {
         StoredObject created =
                 holding(added(dot(A, 1), OperationHarness.operation(9), "x", "y"), added(dot(A, 2), OPERATION, "x"));
         begin(created, Safeguards.ALL);
@@ -130,7 +130,7 @@ class HyperLogLogAddTest {
     }
 
     @Test
-    void whatOthersHaveSeenBeforeIsNotNewAndNeedsNoSecondRound() {
+    void elementSeenEarlierElsewhereIsNotNewAndNeedsNoSecondRound() {
         Sibling own = added(dot(A, 5), OPERATION, "x");
         begin(holding(own), Safeguards.ALL);
         StoredObject theirs = holding(own, added(dot(B, 4), OperationHarness.operation(9), "x"));
@@ -139,7 +139,7 @@ class HyperLogLogAddTest {
 
     /// If two concurrent additions see each other, exactly one reports the element as new.
     @Test
-    void whatOthersHaveSeenLaterIsNew() {
+    void elementSeenLaterElsewhereIsNew() {
         Sibling own = added(dot(A, 3), OPERATION, "x");
         begin(holding(own), Safeguards.ALL);
         StoredObject theirs = holding(own, added(dot(B, 4), OperationHarness.operation(9), "x"));
@@ -147,7 +147,7 @@ class HyperLogLogAddTest {
     }
 
     @Test
-    void whatOthersHaveDeletedIsNew() {
+    void elementDeletedElsewhereIsNew() {
         StoredObject created =
                 holding(added(dot(A, 1), OperationHarness.operation(9), "x"), added(dot(A, 2), OPERATION, "x"));
         begin(created, Safeguards.ALL);
@@ -158,8 +158,8 @@ class HyperLogLogAddTest {
     }
 
     @Test
-    void everyEighthAdditionUnitesWhatStands() {
-        begin(standing(HyperLogLogAdd.UNITED_AFTER), Safeguards.ALL);
+    void everyEighthAdditionMergesSiblings() {
+        begin(standing(HyperLogLogAdd.COMBINE_INTERVAL), Safeguards.ALL);
         assertEquals(List.of(second(Attempt.SUPERSEDE)), stand.reply(B, stored(FIRST)));
         StoredObject united = holding(added(dot(A, 9), OPERATION, "x", "old1"));
         assertEquals(List.of(B, C), receivers(stand.reply(A, created(SECOND, united))));
@@ -169,8 +169,8 @@ class HyperLogLogAddTest {
     }
 
     @Test
-    void itTakesInWhatOthersKnowBefore() {
-        StoredObject created = standing(HyperLogLogAdd.UNITED_AFTER);
+    void mergesStateOfOtherReplicasFirst() {
+        StoredObject created = standing(HyperLogLogAdd.COMBINE_INTERVAL);
         begin(created, Safeguards.ALL);
         StoredObject theirs =
                 holding(created.siblings().getLast(), new Sibling(dot(B, 4), 1, OperationHarness.operation(9), null));
@@ -179,7 +179,7 @@ class HyperLogLogAddTest {
     }
 
     @Test
-    void whatHasEndedIsTakenAwayWhenOthersHaveNothingToSay() {
+    void removesExpiredAdditionIfNoReplicaExtendsIt() {
         Sibling old = new Sibling(
                 dot(A, 1), 1, OperationHarness.operation(8), null, Expiry.at(0), new HyperLogLogAddition(of("old")));
         begin(holding(old, added(dot(A, 2), OPERATION, "x")), Safeguards.ALL);
@@ -191,12 +191,12 @@ class HyperLogLogAddTest {
     }
 
     @Test
-    void whatWasAddedToSomethingElseIsTakenBack() {
+    void revertsAdditionToKeyOfOtherType() {
         Sibling own = added(dot(A, 1), OPERATION, "x");
         begin(holding(own), Safeguards.ALL);
         StoredObject theirs = holdingAValueToo(own);
         assertEquals(List.of(sent(A, merge(LEARN, theirs))), stand.reply(B, beyond(theirs)));
-        assertEquals(List.of(second(Attempt.TAKE_BACK)), stand.reply(A, stored(LEARN)));
+        assertEquals(List.of(second(Attempt.REVERT)), stand.reply(A, stored(LEARN)));
         stand.reply(A, created(SECOND, theirs));
         stand.reply(A, stored(SECOND));
         assertEquals(List.of(failed(Failure.WRONG_TYPE)), stand.reply(C, stored(SECOND)));
@@ -205,9 +205,9 @@ class HyperLogLogAddTest {
     /// Without the safeguard, the client is told that the element was counted, but readers see a value of another
     /// type.
     @Test
-    void staysHiddenWithoutThatRule() {
+    void withoutSafeguardAdditionStaysHidden() {
         Sibling own = added(dot(A, 1), OPERATION, "x");
-        begin(holding(own), Safeguards.without(Safeguard.TAKE_BACK_WRONG_TYPE));
+        begin(holding(own), Safeguards.without(Safeguard.UNDO_WRONG_TYPE));
         assertEquals(List.of(written(holding(own), 1)), stand.reply(B, beyond(holdingAValueToo(own))));
     }
 }

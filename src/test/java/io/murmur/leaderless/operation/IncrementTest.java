@@ -104,7 +104,7 @@ class IncrementTest {
     }
 
     @Test
-    void supersedesNothingAndAnswersWithAllThatItsReplicasKnow() {
+    void supersedesNothingAndReturnsTotalOfAllReplies() {
         begin(Safeguards.ALL);
         stand.reply(A, stored(FIRST));
         Sibling theirs = counter(dot(B, 4), 20, OperationHarness.operation(9), 0)
@@ -117,7 +117,7 @@ class IncrementTest {
 
     /// Another replica has already received the next increment.
     @Test
-    void doesNotCountWhatItsReplicaHasAddedSince() {
+    void doesNotCountLaterLocalIncrements() {
         begin(Safeguards.ALL);
         stand.reply(A, stored(FIRST));
         StoredObject later = counter(dot(A, 2), 12, OperationHarness.operation(9), -9);
@@ -125,7 +125,7 @@ class IncrementTest {
     }
 
     @Test
-    void isToldWhatItCameToThoughItsReplicaHasSetTheKeySince() {
+    void returnsItsResultDespiteLaterLocalSet() {
         begin(Safeguards.ALL);
         stand.reply(A, stored(FIRST));
         StoredObject later = OperationHarness.object(A, 2, "70");
@@ -133,7 +133,7 @@ class IncrementTest {
     }
 
     @Test
-    void learnsOfAnEndByWhichItWasOverAndAddsAnew() {
+    void incrementsAgainAfterLearningThatKeyHadExpired() {
         begin(Safeguards.ALL);
         stand.reply(A, stored(FIRST));
         assertEquals(List.of(sent(A, merge(LEARN, ENDED))), stand.reply(B, beyond(ENDED)));
@@ -170,20 +170,20 @@ class IncrementTest {
         stand.reply(A, created(SECOND, after));
         stand.reply(A, stored(SECOND));
 
-        var written = new Outcome.Written(add.told(after), true, 16);
+        var written = new Outcome.Written(add.pastForClient(after), true, 16);
         assertEquals(List.of(answered(written)), stand.reply(B, stored(SECOND)));
     }
 
     /// Without the safeguard, the client is told that the increment succeeded although it is lost.
     @Test
-    void isLostWithItsKeyIfItLearnsNothing() {
-        begin(Safeguards.without(Safeguard.ADD_TO_WHAT_LIVES));
+    void withoutSafeguardIncrementExpiresWithItsKey() {
+        begin(Safeguards.without(Safeguard.REDO_INCREMENT_OF_ENDED_KEY));
         stand.reply(A, stored(FIRST));
         assertEquals(List.of(answered(new Outcome.Written(ADDED.past(), true, 0))), stand.reply(B, beyond(ENDED)));
     }
 
     @Test
-    void tellsItsReplicaAgainWhatItLearned() {
+    void resendsMergeToLocalReplica() {
         begin(Safeguards.ALL);
         stand.reply(A, stored(FIRST));
         stand.reply(B, beyond(ENDED));
@@ -194,7 +194,7 @@ class IncrementTest {
 
     /// The first event may have taken effect somewhere.
     @Test
-    void isUnknownIfItsReplicaDoesNotTakeIn() {
+    void outcomeIsUnknownIfLocalReplicaRejectsMerge() {
         begin(Safeguards.ALL);
         stand.reply(A, stored(FIRST));
         stand.reply(B, beyond(ENDED));

@@ -121,7 +121,7 @@ final class OperationHarness {
     }
 
     List<Output<Outcome>> forwarded(NodeId from, Outcome outcome) {
-        ((ForwardMachine) machine()).forwarded(from, outcome, false, now(), out);
+        ((ForwardMachine) machine()).onResult(from, outcome, false, now(), out);
         return out.drain();
     }
 

@@ -93,7 +93,7 @@ class ReadMachineTest {
 
     /// One holder would be enough for W, but a later reader may ask the other two (seed 747 of the simulation).
     @Test
-    void whatIsShownIsHeldByEnoughForTheNextReaderThoughOneWroteIt() {
+    void replicatesResultForNextReaderEvenIfWIsOne() {
         begin(2, 1);
         stand.reply(A, held(NEW));
         assertEquals(List.of(sent(B, merge(REPAIRING, NEW))), stand.reply(B, held(OLD)));
@@ -101,14 +101,14 @@ class ReadMachineTest {
     }
 
     @Test
-    void answersThatNobodyKnowsTheKey() {
+    void returnsAbsentIfNoReplicaHasKey() {
         begin(2, 2);
         stand.reply(A, held(StoredObject.ABSENT));
         assertEquals(List.of(shown(StoredObject.ABSENT)), stand.reply(B, held(StoredObject.ABSENT)));
     }
 
     @Test
-    void countsEachReplicaOnceAndStrangersNever() {
+    void countsEachReplicaOnceAndIgnoresOtherNodes() {
         begin(2, 2);
         stand.reply(A, held(NEW));
         assertEquals(List.of(), stand.reply(A, held(NEW)));
@@ -154,7 +154,7 @@ class ReadMachineTest {
 
     /// That replica may have purged the delete of the value that A returned earlier.
     @Test
-    void asksAnewWhenOneThatKnewNothingRefusesTheRepair() {
+    void rereadsWhenEmptyReplicaRejectsRepair() {
         begin(2, 2);
         stand.reply(A, held(NEW));
         assertEquals(List.of(sent(B, merge(REPAIRING, NEW))), stand.reply(B, held(StoredObject.ABSENT)));
@@ -168,7 +168,7 @@ class ReadMachineTest {
     /// B has lost the value that A still holds, or B's disk is full. A was asked again after B had replied, so this
     /// is not a purge.
     @Test
-    void answersWhatIsGivenAgainWithoutWhoDoesNotTakeIt() {
+    void returnsRereadValueAlthoughReplicaRejectsRepair() {
         begin(2, 2);
         stand.reply(A, held(NEW));
         stand.reply(B, held(StoredObject.ABSENT));
@@ -181,7 +181,7 @@ class ReadMachineTest {
     }
 
     @Test
-    void asksAnewWhenOneThatKnewNothingKnowsMoreByNow() {
+    void rereadsWhenEmptyReplicaHasNewerState() {
         begin(2, 2);
         stand.reply(A, held(NEW));
         stand.reply(B, held(StoredObject.ABSENT));
@@ -192,7 +192,7 @@ class ReadMachineTest {
     }
 
     @Test
-    void asksAnewWhenOneThatKnewNothingIsSilent() {
+    void rereadsWhenEmptyReplicaIsSilent() {
         begin(2, 2);
         stand.reply(A, held(NEW));
         stand.reply(B, held(StoredObject.ABSENT));
@@ -205,7 +205,7 @@ class ReadMachineTest {
 
     /// One of the two replicas in the first round knew of the delete, and is not asked in the second round.
     @Test
-    void asksOnceMoreWhenTheFirstAskingKnewBetter() {
+    void rereadsAgainIfFirstRoundHadNewerState() {
         begin(2, 2);
         StoredObject deleted = StoredObject.of(
                 NEW.context().with(dot(C, 3)),
@@ -220,7 +220,7 @@ class ReadMachineTest {
     }
 
     @Test
-    void withoutTheRuleItShowsWhatWasPurged() {
+    void withoutSafeguardReturnsPurgedValue() {
         var careless = new CoordinatorSettings(OperationHarness.LIMITS, Safeguards.without(Safeguard.READ_AGAIN));
         var request = OperationHarness.read(new Level(2, 2), ReadRepair.BLOCKING, VersionVector.EMPTY);
         stand.begin(new ReadMachine(stand.target(), OperationHarness.ticket(), request, careless));
@@ -267,7 +267,7 @@ class ReadMachineTest {
     }
 
     @Test
-    void aDigestThatFitsStandsForItsObject() {
+    void matchingDigestCountsAsObject() {
         begin(2, 2);
         stand.reply(B, digest(NEW));
         assertEquals(List.of(shown(NEW)), stand.reply(A, held(NEW)));
@@ -340,7 +340,7 @@ class ReadMachineTest {
     }
 
     @Test
-    void mayBeTriedAgainAfterTheDeadline() {
+    void isRetryableAfterDeadline() {
         begin(2, 2);
         stand.reply(A, held(NEW));
         stand.afterMillis(999);
@@ -386,7 +386,7 @@ class ReadMachineTest {
     }
 
     @Test
-    void sessionThatWaitsInVainIsToldToTryAgain() {
+    void sessionReadFailsWithTryAgainAfterTimeout() {
         outcomeWhileAllAreBehind(Safeguards.ALL);
         assertEquals(List.of(answered(new Outcome.Failed(Failure.TRY_AGAIN))), stand.afterMillis(1_000));
     }

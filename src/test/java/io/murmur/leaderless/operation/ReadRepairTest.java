@@ -68,7 +68,7 @@ class ReadRepairTest {
     }
 
     @Test
-    void anAsynchronousOneAnswersAndSendsWhatIsLacking() {
+    void asyncRepairRepliesAndSendsMissingData() {
         OperationHarness stand = reading(ReadRepair.ASYNC, List.of());
         stand.reply(A, held(0, OLD));
         assertEquals(List.of(sent(A, merge(REPAIRING, NEW)), shown(NEW)), stand.reply(B, held(0, NEW)));
@@ -76,7 +76,7 @@ class ReadRepairTest {
 
     /// That replica may have purged the delete of the value that the other replica returned.
     @Test
-    void anAsynchronousOneWaitsForAnReplicaThatKnowsNothing() {
+    void asyncRepairWaitsForEmptyReplica() {
         OperationHarness stand = reading(ReadRepair.ASYNC, List.of());
         stand.reply(A, held(0, NEW));
         assertEquals(List.of(sent(B, merge(REPAIRING, NEW))), stand.reply(B, held(0, StoredObject.ABSENT)));
@@ -85,14 +85,14 @@ class ReadRepairTest {
     }
 
     @Test
-    void whereItIsOffNothingIsSent() {
+    void disabledRepairSendsNothing() {
         OperationHarness stand = reading(ReadRepair.OFF, List.of());
         stand.reply(A, held(0, OLD));
         assertEquals(List.of(shown(NEW)), stand.reply(B, held(0, NEW)));
     }
 
     @Test
-    void whereItIsOffAnReplicaThatKnowsNothingIsAskedOnceMore() {
+    void disabledRepairRereadsEmptyReplica() {
         OperationHarness stand = reading(ReadRepair.OFF, List.of());
         stand.reply(A, held(0, NEW));
         assertEquals(List.of(A, B), receivers(stand.reply(B, held(0, StoredObject.ABSENT))));
@@ -101,14 +101,14 @@ class ReadRepairTest {
     }
 
     @Test
-    void whoStandsInForAnReplicaIsBroughtNothing() {
+    void fallbackNodeIsNotRepaired() {
         OperationHarness stand = reading(ReadRepair.BLOCKING, List.of(B, C));
         stand.reply(A, held(0, NEW));
         assertEquals(List.of(shown(NEW)), stand.reply(B, held(0, StoredObject.ABSENT)));
     }
 
     @Test
-    void anReplicaIsBroughtWhatOnlyOneWhoStandsInHas() {
+    void repairsReplicaWithValueFromFallbackNode() {
         OperationHarness stand = reading(ReadRepair.BLOCKING, List.of(B, C));
         stand.reply(A, held(0, OLD));
         assertEquals(List.of(sent(A, merge(REPAIRING, NEW)), shown(NEW)), stand.reply(B, held(0, NEW)));
@@ -116,7 +116,7 @@ class ReadRepairTest {
 
     /// The replicas have deleted and purged the value. Fallback nodes do not vote on a purge.
     @Test
-    void whatAnReplicaHasSeenGoIsNotShownThoughOneWhoStandsInStillHasIt() {
+    void readHidesPurgedValueThatOnlyFallbackNodeHas() {
         OperationHarness stand = reading(ReadRepair.BLOCKING, List.of(B, C));
         stand.reply(A, held(0, StoredObject.ABSENT));
         assertEquals(List.of(sent(A, merge(REPAIRING, NEW))), stand.reply(B, held(0, NEW)));
@@ -126,7 +126,7 @@ class ReadRepairTest {
     }
 
     @Test
-    void whatAnReplicaHasNoRoomForIsShownWhenItIsGivenAgain() {
+    void returnsRereadValueIfReplicaDiskIsFull() {
         OperationHarness stand = reading(ReadRepair.BLOCKING, List.of(B, C));
         stand.reply(A, held(0, StoredObject.ABSENT));
         stand.reply(B, held(0, NEW));
@@ -138,7 +138,7 @@ class ReadRepairTest {
     }
 
     @Test
-    void whatTwoOfThreeHoldIsShownAndTheLastIsSentItMeanwhile() {
+    void returnsMajorityValueAndRepairsThirdInBackground() {
         OperationHarness stand = readingAmongAll(ReadRepair.BLOCKING);
         stand.reply(A, held(0, NEW));
         assertEquals(List.of(THIRD_IS_ASKED), stand.reply(B, held(0, OLD)));
@@ -148,7 +148,7 @@ class ReadRepairTest {
     /// The empty replica may have purged a delete. That delete cannot have been acknowledged before the read began,
     /// because two replicas do not know it.
     @Test
-    void whoKnowsNothingIsNotWaitedForWhereTwoStillGiveTheValue() {
+    void doesNotWaitForEmptyReplicaIfTwoReturnValue() {
         OperationHarness stand = readingAmongAll(ReadRepair.ASYNC);
         stand.reply(A, held(0, NEW));
         assertEquals(List.of(THIRD_IS_ASKED), stand.reply(B, held(0, StoredObject.ABSENT)));
@@ -156,7 +156,7 @@ class ReadRepairTest {
     }
 
     @Test
-    void aThirdThatHoldsSomethingElseDoesNotSpareTheRepair() {
+    void stillRepairsIfThirdReplicaDiffers() {
         OperationHarness stand = readingAmongAll(ReadRepair.BLOCKING);
         stand.reply(A, held(0, NEW));
         stand.reply(B, held(0, OLD));
@@ -166,7 +166,7 @@ class ReadRepairTest {
     }
 
     @Test
-    void aThirdThatIsSilentOrRefusesIsNotWaitedForLong() {
+    void doesNotWaitLongForSilentOrRefusingThirdReplica() {
         OperationHarness silent = readingAmongAll(ReadRepair.BLOCKING);
         silent.reply(A, held(0, NEW));
         silent.reply(B, held(0, OLD));
@@ -179,7 +179,7 @@ class ReadRepairTest {
     }
 
     @Test
-    void nobodyElseIsAskedWhereNobodyWouldBeWaitedFor() {
+    void doesNotAskThirdReplicaIfRepairIsNotAwaited() {
         OperationHarness stand = readingAmongAll(ReadRepair.ASYNC);
         stand.reply(A, held(0, NEW));
         assertEquals(List.of(sent(B, merge(REPAIRING, NEW)), shown(NEW)), stand.reply(B, held(0, OLD)));

@@ -27,7 +27,7 @@ class RequestTableTest {
     private static ForwardMachine machine() {
         var message = new PeerMessage.Forward(
                 1, new PeerMessage.Serial(7, 1), new ClientOperation.Get(OperationHarness.KEY, 0), 10);
-        var way = new ForwardMachine.Way(List.of(OperationHarness.B), false);
+        var way = new ForwardMachine.Route(List.of(OperationHarness.B), false);
         ForwardMachine machine =
                 new ForwardMachine(way, OperationHarness.ticket(), message, new OperationHarness.Listening());
         machine.begin(new Now(0, 0), new RecordedOutputs<>());
@@ -36,7 +36,7 @@ class RequestTableTest {
 
     private static void end(RequestMachine machine) {
         ((ForwardMachine) machine)
-                .forwarded(OperationHarness.B, new Outcome.Counted(0), false, new Now(0, 0), new RecordedOutputs<>());
+                .onResult(OperationHarness.B, new Outcome.Counted(0), false, new Now(0, 0), new RecordedOutputs<>());
     }
 
     @Test
@@ -68,7 +68,7 @@ class RequestTableTest {
     }
 
     @Test
-    void aReplyOfAnotherBootOrAnotherPlaceFindsNothing() {
+    void replyForOtherBootOrSlotFindsNothing() {
         RequestTable table = new RequestTable(4, 1);
         long correlation = table.nextCorrelation();
         table.add(machine());
@@ -81,8 +81,8 @@ class RequestTableTest {
 
     @Test
     void leavesTheBitsOfThePhaseFree() {
-        RequestTable table = new RequestTable(RequestTable.PLACES_MAX, -1);
-        for (int i = 0; i < RequestTable.PLACES_MAX; i++) {
+        RequestTable table = new RequestTable(RequestTable.CAPACITY_MAX, -1);
+        for (int i = 0; i < RequestTable.CAPACITY_MAX; i++) {
             assertEquals(0, table.nextCorrelation() & 15);
             table.add(machine());
         }
@@ -90,7 +90,7 @@ class RequestTableTest {
     }
 
     @Test
-    void aSweepShowsAllAndFreesThoseThatAreDone() {
+    void sweepVisitsAllRequestsAndFreesFinishedOnes() {
         RequestTable table = new RequestTable(4, 1);
         List<Long> correlations = new ArrayList<>();
         List<RequestMachine> machines = new ArrayList<>();
@@ -118,8 +118,8 @@ class RequestTableTest {
     }
 
     @Test
-    void hasOneToManyPlaces() {
+    void rejectsCapacityOutOfRange() {
         assertThrows(InvariantViolation.class, () -> new RequestTable(0, 1));
-        assertThrows(InvariantViolation.class, () -> new RequestTable(RequestTable.PLACES_MAX + 1, 1));
+        assertThrows(InvariantViolation.class, () -> new RequestTable(RequestTable.CAPACITY_MAX + 1, 1));
     }
 }

@@ -16,7 +16,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ListedRow;
-import io.murmur.leaderless.replica.message.ListedRow.Shown;
+import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.StoredObject;
@@ -68,7 +68,7 @@ class ScanPageTest {
 
     private List<Output<Outcome>> tell(CoordinatorInput input) {
         coordinator.on(input, cluster(), new Now(millis * 1_000_000, WALL), out);
-        coordinator.left(millis * 1_000_000);
+        coordinator.messagesSent(millis * 1_000_000);
         return out.drain();
     }
 
@@ -103,7 +103,7 @@ class ScanPageTest {
                 .correlation();
     }
 
-    private static ReplicaReply rows(long correlation, Shown shown, Key... keys) {
+    private static ReplicaReply rows(long correlation, Visibility shown, Key... keys) {
         List<ListedRow> rows =
                 Stream.of(keys).map(key -> new ListedRow(key, 7, shown)).toList();
         return new ReplicaReply.RowsListed(correlation, rows, 0, true);
@@ -126,8 +126,8 @@ class ScanPageTest {
         assertEquals(-5, asked.fromHash());
         assertEquals(100, asked.limit());
         assertEquals(WALL, asked.wallMillis());
-        assertEquals(List.of(), reply(C, rows(correlationOf(outputs), Shown.LIVING, KEYS.get(0))));
-        assertEquals(listed(KEYS.get(0)), reply(A, rows(correlationOf(outputs), Shown.LIVING, KEYS.get(0))));
+        assertEquals(List.of(), reply(C, rows(correlationOf(outputs), Visibility.LIVING, KEYS.get(0))));
+        assertEquals(listed(KEYS.get(0)), reply(A, rows(correlationOf(outputs), Visibility.LIVING, KEYS.get(0))));
         coordinator = coordinator(Safeguards.ALL, 3);
         assertEquals(List.of(A, C, B), receivers(list()));
         reachable.remove(B);
@@ -136,7 +136,7 @@ class ScanPageTest {
     }
 
     @Test
-    void saysSoWhenTooFewReplicasCanBeReached() {
+    void failsWhenTooFewReplicasAreReachable() {
         reachable.removeAll(List.of(B, C));
         List<Output<Outcome>> refused = list();
         assertEquals(answered(new Outcome.Failed(Failure.TOO_FEW_OWNERS)), refused);
@@ -144,39 +144,39 @@ class ScanPageTest {
     }
 
     @Test
-    void makesUpForReplicasThatRefuseOrAreSilent() {
+    void replacesRefusingOrSilentReplicas() {
         long refused = correlationOf(list());
         assertEquals(List.of(B), receivers(reply(C, new ReplicaReply.Refused(refused, Refusal.BOOTSTRAPPING))));
-        assertEquals(List.of(), reply(A, rows(refused, Shown.LIVING, KEYS.get(0))));
-        assertEquals(listed(KEYS.get(0)), reply(B, rows(refused, Shown.LIVING, KEYS.get(0))));
+        assertEquals(List.of(), reply(A, rows(refused, Visibility.LIVING, KEYS.get(0))));
+        assertEquals(listed(KEYS.get(0)), reply(B, rows(refused, Visibility.LIVING, KEYS.get(0))));
         long silent = correlationOf(list());
-        assertEquals(List.of(), reply(A, rows(silent, Shown.LIVING, KEYS.get(0))));
+        assertEquals(List.of(), reply(A, rows(silent, Visibility.LIVING, KEYS.get(0))));
         assertEquals(List.of(B), receivers(tick(200)));
         // A replica that has replied is not asked again.
         assertEquals(List.of(C), receivers(tick(200)));
         assertEquals(List.of(B), receivers(tick(200)));
         // Its reply does not count twice.
-        assertEquals(List.of(), reply(A, rows(silent, Shown.LIVING, KEYS.get(0))));
-        assertEquals(listed(KEYS.get(0)), reply(B, rows(silent, Shown.LIVING, KEYS.get(0))));
+        assertEquals(List.of(), reply(A, rows(silent, Visibility.LIVING, KEYS.get(0))));
+        assertEquals(listed(KEYS.get(0)), reply(B, rows(silent, Visibility.LIVING, KEYS.get(0))));
     }
 
     @Test
-    void mayBeTriedAgainWhenTooFewAnswerInTime() {
+    void isRetryableWhenTooFewReplyInTime() {
         long correlation = correlationOf(list());
-        reply(A, rows(correlation, Shown.LIVING, KEYS.get(0)));
+        reply(A, rows(correlation, Visibility.LIVING, KEYS.get(0)));
         assertEquals(answered(new Outcome.Failed(Failure.TRY_AGAIN)), tick(1000));
-        assertEquals(List.of(), reply(C, rows(correlation, Shown.LIVING, KEYS.get(0))));
+        assertEquals(List.of(), reply(C, rows(correlation, Visibility.LIVING, KEYS.get(0))));
         assertEquals(0, coordinator.inFlight());
     }
 
     /// A holds a key whose delete it missed, and lacks a key that was written while it was unreachable.
     @Test
-    void readsWhatReplicasDifferAboutAndLeavesOutWhatShowsNothing() {
+    void readsDifferingKeysAndOmitsDeletedOnes() {
         Key deleted = KEYS.get(0);
         Key missed = KEYS.get(2);
         long correlation = correlationOf(list());
-        reply(A, rows(correlation, Shown.LIVING, deleted, KEYS.get(1)));
-        List<Output<Outcome>> asked = reply(C, rows(correlation, Shown.LIVING, KEYS.get(1), missed));
+        reply(A, rows(correlation, Visibility.LIVING, deleted, KEYS.get(1)));
+        List<Output<Outcome>> asked = reply(C, rows(correlation, Visibility.LIVING, KEYS.get(1), missed));
         List<ReplicaRequest.Read> reads = requests(ReplicaRequest.Read.class, asked);
         assertEquals(
                 List.of(deleted, deleted, missed, missed),
@@ -196,10 +196,10 @@ class ScanPageTest {
     }
 
     @Test
-    void failsAsAReadOfADoubtedKeyDoes() {
+    void failsIfReadOfDifferingKeyFails() {
         long correlation = correlationOf(list());
-        reply(A, rows(correlation, Shown.LIVING));
-        List<Output<Outcome>> asked = reply(C, rows(correlation, Shown.LIVING, KEYS.get(0), KEYS.get(1)));
+        reply(A, rows(correlation, Visibility.LIVING));
+        List<Output<Outcome>> asked = reply(C, rows(correlation, Visibility.LIVING, KEYS.get(0), KEYS.get(1)));
         long read =
                 requests(ReplicaRequest.Read.class, asked).getFirst().routing().correlation();
         held(A, read, StoredObject.ABSENT);
@@ -218,10 +218,10 @@ class ScanPageTest {
         List<Output<Outcome>> last = List.of();
         for (int pages = 0; pages < 17; pages++) {
             long correlation = correlationOf(list());
-            reply(A, rows(correlation, Shown.LIVING));
-            last = reply(C, rows(correlation, Shown.LIVING, all));
+            reply(A, rows(correlation, Visibility.LIVING));
+            last = reply(C, rows(correlation, Visibility.LIVING, all));
             assertEquals(
-                    pages < 16 ? 2 * ScanMachine.DOUBTED_MAX : 0,
+                    pages < 16 ? 2 * ScanMachine.UNCERTAIN_KEYS_MAX : 0,
                     receivers(last).size());
         }
         assertEquals(answered(new Outcome.Failed(Failure.OVERLOADED)), last);
@@ -229,8 +229,8 @@ class ScanPageTest {
         List<Output<Outcome>> failed = tick(1000);
         assertEquals(16, failed.size());
         long correlation = correlationOf(list());
-        reply(A, rows(correlation, Shown.LIVING));
-        List<Output<Outcome>> asked = reply(C, rows(correlation, Shown.LIVING, all));
+        reply(A, rows(correlation, Visibility.LIVING));
+        List<Output<Outcome>> asked = reply(C, rows(correlation, Visibility.LIVING, all));
         for (ReplicaRequest.Read read : requests(ReplicaRequest.Read.class, asked)) {
             long number = read.routing().correlation();
             last = Stream.of(held(A, number, object(B, 1, "v")), held(C, number, object(B, 1, "v")))
@@ -240,19 +240,19 @@ class ScanPageTest {
                 break;
             }
         }
-        Key[] first = KEYS.subList(0, ScanMachine.DOUBTED_MAX).toArray(new Key[0]);
-        long next = KEYS.get(ScanMachine.DOUBTED_MAX).hash();
+        Key[] first = KEYS.subList(0, ScanMachine.UNCERTAIN_KEYS_MAX).toArray(new Key[0]);
+        long next = KEYS.get(ScanMachine.UNCERTAIN_KEYS_MAX).hash();
         assertEquals(answered(new Outcome.Listed(List.of(first), next, false)), last);
     }
 
     @Test
-    void withoutItsSafeguardsItListsWhatOneSays() {
+    void withoutSafeguardsTrustsOneReplica() {
         coordinator = coordinator(Safeguards.without(Safeguard.LIST_FROM_ENOUGH), 1);
         assertEquals(List.of(A), receivers(list()));
-        coordinator = coordinator(Safeguards.without(Safeguard.READ_WHAT_LISTS_DIFFER_IN), 1);
+        coordinator = coordinator(Safeguards.without(Safeguard.READ_DISPUTED_KEYS), 1);
         long correlation = correlationOf(list());
-        reply(A, rows(correlation, Shown.LIVING, KEYS.get(0)));
-        assertEquals(listed(KEYS.get(0)), reply(C, rows(correlation, Shown.NOTHING)));
+        reply(A, rows(correlation, Visibility.LIVING, KEYS.get(0)));
+        assertEquals(listed(KEYS.get(0)), reply(C, rows(correlation, Visibility.NOTHING)));
         assertTrue(coordinator.inFlight() <= 1);
     }
 }

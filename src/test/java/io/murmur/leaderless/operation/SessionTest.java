@@ -59,7 +59,7 @@ class SessionTest {
     private void write() {
         var machine = new WriteMachine(
                 stand.target(), OperationHarness.ticket(), PUT, new Level(1, 1), OperationHarness.SETTINGS);
-        machine.follow(SEEN, OperationHarness.LIMITS::resendMillis);
+        machine.configure(SEEN, OperationHarness.LIMITS::resendMillis);
         phase = CATCHING_UP;
         assertEquals(List.of(asked(A, readAfter(0), WAITS)), stand.begin(machine));
     }
@@ -88,20 +88,20 @@ class SessionTest {
     }
 
     @Test
-    void anReplicaThatHasAppliedAllIsEnough() {
+    void oneUpToDateReplicaIsEnough() {
         assertEquals(List.of(asked(A, readAfter(Integer.MAX_VALUE), WAITS)), read(1));
         assertEquals(List.of(shown(NEW)), stand.reply(A, held(NEW)));
     }
 
     @Test
-    void oneThatIsBehindIsMadeUpForByTheNext() {
+    void asksNextReplicaIfFirstIsBehind() {
         read(1);
         assertEquals(List.of(B), receivers(stand.reply(A, behind(OLD))));
         assertEquals(shown(NEW), stand.reply(B, held(NEW)).getLast());
     }
 
     @Test
-    void oneThatHasCaughtUpMeanwhileIsHeardAgain() {
+    void acceptsReplicaThatHasCaughtUp() {
         read(1);
         stand.reply(A, behind(OLD));
         stand.reply(B, behind(OLD));
@@ -112,7 +112,7 @@ class SessionTest {
 
     /// A replica that has caught up sends a digest instead of a large object.
     @Test
-    void theDigestOfOneThatHasCaughtUpTakesThePlaceOfItsObject() {
+    void digestOfCaughtUpReplicaReplacesItsObject() {
         read(2);
         stand.reply(A, behind(NEW));
         assertEquals(List.of(C), receivers(stand.reply(B, behind(OLD))));
@@ -122,7 +122,7 @@ class SessionTest {
 
     /// The read does not wait for an event that no replica holds because a data directory is permanently lost.
     @Test
-    void whatAllReplicasKnowIsShown() {
+    void returnsMergedStateIfAllReplicasAreBehind() {
         read(1);
         stand.reply(A, behind(OLD));
         stand.reply(B, behind(OLD));
@@ -130,7 +130,7 @@ class SessionTest {
     }
 
     @Test
-    void withoutAnReplicaThatHasAppliedAllItSaysSo() {
+    void failsWithoutUpToDateReplica() {
         read(1);
         stand.reply(A, behind(OLD));
         stand.reply(B, behind(OLD));
@@ -138,13 +138,13 @@ class SessionTest {
     }
 
     @Test
-    void aWriteBeginsWhereAllWasApplied() {
+    void writeStartsIfLocalReplicaIsUpToDate() {
         write();
         assertEquals(created(WAITS), stand.reply(A, held(NEW)));
     }
 
     @Test
-    void aWriteWaitsUntilItsReplicaHasTakenInWhatWasSeen() {
+    void writeWaitsUntilLocalReplicaMergesSeenEvents() {
         write();
         assertEquals(List.of(A, B, C), receivers(stand.reply(A, behind(OLD))));
         List<Output<Outcome>> taking = stand.reply(C, held(NEW));
@@ -155,7 +155,7 @@ class SessionTest {
     }
 
     @Test
-    void aWriteGoesOnWithWhatAllReplicasKnow() {
+    void writeContinuesIfAllReplicasAreBehind() {
         write();
         stand.reply(A, behind(OLD));
         stand.reply(B, behind(object(B, 2, "other")));
@@ -167,7 +167,7 @@ class SessionTest {
 
     /// The value was deleted and purged in the meantime, so nothing is left to supersede.
     @Test
-    void aWriteBeginsWhereWhatWasSeenIsGone() {
+    void writeStartsIfSeenValueWasPurged() {
         refusedWrite();
         assertEquals(created(WAITS), stand.reply(A, held(StoredObject.ABSENT)));
     }
@@ -175,7 +175,7 @@ class SessionTest {
     /// Another replica holds a locally purged sibling beside the one that the session has seen. An exchange informs
     /// that replica of the purge.
     @Test
-    void aWriteWaitsWhereItsReplicaHasPurgedPartOfWhatWasSeen() {
+    void writeWaitsIfLocalReplicaPurgedPartOfSeenState() {
         refusedWrite();
         assertEquals(List.of(), stand.reply(A, behind(StoredObject.ABSENT)));
         assertEquals(List.of(A, B, C), receivers(stand.afterMillis(200)));
@@ -208,7 +208,7 @@ class SessionTest {
     }
 
     @Test
-    void theOwnReplicasRefusalIsTheWritesRefusal() {
+    void writeFailsIfLocalReplicaRefuses() {
         write();
         ReplicaReply full = new ReplicaReply.Refused(routing(phase).correlation(), Refusal.ROTTEN);
         assertEquals(List.of(), stand.reply(B, full));
@@ -218,7 +218,7 @@ class SessionTest {
 
     /// The remote object is merged, so the siblings of both replicas are kept.
     @Test
-    void nothingOfTheOwnReplicaIsLost() {
+    void keepsSiblingsOfLocalReplica() {
         write();
         StoredObject own = object(A, 7, "own");
         stand.reply(A, behind(own));

@@ -75,14 +75,14 @@ class SloppyQuorumTest {
     }
 
     @Test
-    void nobodyElseIsAskedWhereEnoughReplicasCanBeReached() {
+    void usesNoFallbackIfEnoughReplicasAreReachable() {
         reachable.remove(C);
         assertEquals(List.of(A, B), receivers(submit(get(KEY))));
         assertEquals(List.of(A), receivers(submit(put(KEY))), "its own replica names the event");
     }
 
     @Test
-    void othersAreAskedInThePlaceOfThoseThatAreAway() {
+    void usesFallbacksForUnreachableReplicas() {
         reachable.removeAll(List.of(B, C));
         assertEquals(List.of(A, D), receivers(submit(get(KEY))));
         assertEquals(List.of(tooFew()), submit(get(Key.of("strict"))));
@@ -90,7 +90,7 @@ class SloppyQuorumTest {
     }
 
     @Test
-    void aNodeThatOwnsNothingWritesItself() {
+    void fallbackNodeCreatesEventItself() {
         coordinator = at(E);
         reachable.removeAll(List.of(A, B, C));
         List<Output<Outcome>> creating = submit(put(KEY));
@@ -106,14 +106,14 @@ class SloppyQuorumTest {
     }
 
     @Test
-    void oneThatIsFurtherDownTheListForwards() {
+    void nodeFurtherDownTheListForwards() {
         coordinator = at(D);
         reachable.removeAll(List.of(C));
         assertEquals(List.of(A), receivers(submit(put(KEY))), "to a replica, where there are enough");
     }
 
     @Test
-    void tooFewOfAllAreTooFew() {
+    void failsIfTooFewNodesAreReachable() {
         reachable.removeAll(List.of(B, C, D, E));
         assertEquals(List.of(tooFew()), submit(put(KEY)));
         assertEquals(List.of(tooFew()), submit(get(KEY)));

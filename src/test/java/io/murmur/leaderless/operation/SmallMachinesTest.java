@@ -44,12 +44,12 @@ class SmallMachinesTest {
     private final OperationHarness.Listening topology = new OperationHarness.Listening();
 
     private List<Output<Outcome>> look(ClientOperation operation) {
-        var look = new ScanMachine.Look(operation, 1, List.of(A, B, C));
+        var look = new ScanMachine.Parameters(operation, 1, List.of(A, B, C));
         return stand.begin(new ScanMachine(stand.target(), OperationHarness.ticket(), look, OperationHarness.SETTINGS));
     }
 
     @Test
-    void aLookPassesACountOn() {
+    void queryReturnsCountOfReplica() {
         assertEquals(List.of(asked(A, new ReplicaRequest.Count(routing(0)), 1000)), look(new ClientOperation.Count(5)));
         assertEquals(
                 List.of(answered(new Outcome.Counted(12))),
@@ -58,7 +58,7 @@ class SmallMachinesTest {
     }
 
     @Test
-    void aLookGoesToTheNextReplicaWhereOneRefuses() {
+    void queryTriesNextReplicaAfterRefusal() {
         look(new ClientOperation.Count(5));
         assertEquals(List.of(B), receivers(stand.reply(A, refused(Refusal.BOOTSTRAPPING))));
         assertEquals(List.of(C), receivers(stand.reply(B, new ReplicaReply.StaleEpoch(CORRELATION, 5, 9))));
@@ -74,7 +74,7 @@ class SmallMachinesTest {
     }
 
     @Test
-    void aLookGoesToTheNextReplicaWhereOneIsSilent() {
+    void queryTriesNextReplicaAfterSilence() {
         look(new ClientOperation.Count(5));
         assertEquals(List.of(), stand.afterMillis(199));
         assertEquals(List.of(B), receivers(stand.afterMillis(1)));
@@ -84,7 +84,7 @@ class SmallMachinesTest {
     }
 
     @Test
-    void aLookMayBeTriedAgainAfterTheDeadline() {
+    void queryIsRetryableAfterDeadline() {
         look(new ClientOperation.Count(5));
         assertEquals(List.of(failed(Failure.TRY_AGAIN)), stand.afterMillis(1000));
         assertEquals(List.of(), stand.reply(A, new ReplicaReply.Counted(CORRELATION, KeyCounts.of(3))));
@@ -96,8 +96,8 @@ class SmallMachinesTest {
         return stand.begin(new ForwardMachine(others(B, C), OperationHarness.ticket(), message, topology));
     }
 
-    private static ForwardMachine.Way others(NodeId... replicas) {
-        return new ForwardMachine.Way(List.of(replicas), false);
+    private static ForwardMachine.Route others(NodeId... replicas) {
+        return new ForwardMachine.Route(List.of(replicas), false);
     }
 
     private static ClientOperation put() {
@@ -123,7 +123,7 @@ class SmallMachinesTest {
     }
 
     @Test
-    void aForwardGoesToTheNextReplicaIfTheFirstSurelyDidNotCarryItOut() {
+    void forwardTriesNextReplicaIfNotExecuted() {
         forward(put());
         stand.afterMillis(400);
         assertEquals(
@@ -170,18 +170,18 @@ class SmallMachinesTest {
     }
 
     @Test
-    void aWriteThatTheOthersSurelyDidNotCarryOutIsLeftToThisNode() {
+    void writeNotExecutedByOthersFallsBackToThisNode() {
         var message = new PeerMessage.Forward(CORRELATION, SERIAL, put(), 1000);
-        var way = new ForwardMachine.Way(List.of(B), true);
+        var way = new ForwardMachine.Route(List.of(B), true);
         ForwardMachine machine = new ForwardMachine(way, OperationHarness.ticket(), message, topology);
         stand.begin(machine);
         assertEquals(List.of(), stand.forwarded(B, new Outcome.Failed(Failure.DISK_FULL)));
         assertTrue(machine.isDone());
-        assertTrue(machine.isLeftToUs());
+        assertTrue(machine.shouldExecuteLocally());
     }
 
     @Test
-    void aForwardGoesToNobodyElseWhenItsTimeIsOver() {
+    void forwardIsNotRetriedAfterDeadline() {
         forward(put());
         stand.afterMillis(999);
         assertEquals(
@@ -197,7 +197,7 @@ class SmallMachinesTest {
     }
 
     @Test
-    void aForwardThatMayHaveBeenCarriedOutOrWouldFailEverywhereGoesToNobodyElse() {
+    void forwardIsNotRetriedIfPossiblyExecutedOrCertainToFail() {
         for (Failure failure : List.of(Failure.UNKNOWN, Failure.TOO_MANY_SIBLINGS, Failure.OVERLOADED)) {
             forward(put());
             assertEquals(List.of(failed(failure)), stand.forwarded(B, new Outcome.Failed(failure)));
@@ -205,7 +205,7 @@ class SmallMachinesTest {
     }
 
     @Test
-    void aForwardedWriteWithoutResultIsUnknownAReadMayBeTriedAgain() {
+    void timedOutForwardIsUnknownForWriteAndRetryableForRead() {
         forward(put());
         assertEquals(List.of(), stand.afterMillis(999));
         assertEquals(List.of(failed(Failure.UNKNOWN)), stand.afterMillis(1));

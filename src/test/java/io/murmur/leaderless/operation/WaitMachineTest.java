@@ -45,7 +45,7 @@ class WaitMachineTest {
     }
 
     @Test
-    void asksAllReplicasAndAnswersWhenSoManyHoldIt() {
+    void asksAllReplicasAndRepliesWhenEnoughHoldWrite() {
         var question = new ReplicaRequest.ReadAfter(routing(0), Key.of(""), 0, WRITTEN);
         assertEquals(
                 List.of(asked(A, question, 1000), asked(B, question, 1000), asked(C, question, 1000)), confirm(2, 500));
@@ -61,7 +61,7 @@ class WaitMachineTest {
     /// A recent write is still in flight. A replica that is behind is therefore asked again soon, and then less
     /// often.
     @Test
-    void asksThoseThatAreBehindAgain() {
+    void retriesReplicasThatAreBehind() {
         confirm(3, 1000);
         stand.reply(A, HOLDS);
         stand.reply(B, BEHIND);
@@ -75,7 +75,7 @@ class WaitMachineTest {
     }
 
     @Test
-    void saysHowManyHoldItWhenTheTimeIsOver() {
+    void returnsCurrentCountAtTimeout() {
         confirm(3, 500);
         stand.reply(A, HOLDS);
         stand.reply(B, BEHIND);

@@ -119,7 +119,7 @@ class WriteMachineTest {
     /// Two deletes may both miss a value that other replicas hold. After the merge, the local replica finds the
     /// value for only one of them.
     @Test
-    void aDeleteTakesInWhatOthersHoldBeforeItSupersedesThat() {
+    void deleteMergesRemoteValueBeforeSupersedingIt() {
         var put = new ClientOperation.Put(KEY, new Mutation.Delete(), null, OPERATION, AttemptCount.ONLY, 0);
         stand.begin(new WriteMachine(
                 stand.target(), OperationHarness.ticket(), put, new Level(2, 2), OperationHarness.SETTINGS));
@@ -142,7 +142,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void countsEachReplicaOnceAndStrangersNever() {
+    void countsEachReplicaOnceAndIgnoresOtherNodes() {
         begin(null, false);
         stand.reply(A, created(FIRST, WRITTEN, false));
         assertEquals(List.of(), stand.reply(B, stored(FIRST)));
@@ -160,7 +160,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void supersedesUnderASecondDotWhatReplicasHeldBeyondAPlainWrite() {
+    void plainWriteSupersedesRemoteSiblingsWithSecondDot() {
         begin(null, false);
         stand.reply(A, created(FIRST, WRITTEN, false));
         stand.reply(A, stored(FIRST));
@@ -193,7 +193,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void sendsAgainToThoseWhoDidNotAcknowledge() {
+    void resendsToReplicasThatDidNotAcknowledge() {
         begin(null, false);
         assertEquals(List.of(), stand.afterMillis(100));
         stand.reply(A, created(FIRST, WRITTEN, false));
@@ -230,12 +230,12 @@ class WriteMachineTest {
             WriteMachine machine = machine(null, false);
             fresh.begin(machine);
             Failure failure = Failure.ofCreate(reason);
-            boolean isForwarded = failure.isOfOneNode();
-            if (failure.isOfWhatIsShown()) {
+            boolean isForwarded = failure.isSpecificToNode();
+            if (failure.dependsOnKeyContents()) {
                 continue; // DoubtedRefusalTest has these.
             }
             assertEquals(isForwarded ? List.of() : List.of(failed(failure)), fresh.reply(A, refused(FIRST, reason)));
-            assertEquals(isForwarded ? failure : null, machine.refusedHere());
+            assertEquals(isForwarded ? failure : null, machine.localRefusal());
             assertTrue(machine.isDone());
         }
     }
@@ -244,11 +244,11 @@ class WriteMachineTest {
     void waitsForTheNextEpochWhenItsOwnReplicaHasAnother() {
         WriteMachine machine = machine(null, false);
         stand.begin(machine);
-        assertFalse(machine.mayGoOnAnew(), "the replica may still create an event");
+        assertFalse(machine.maySwitchEpoch(), "the replica may still create an event");
         assertEquals(List.of(), stand.reply(A, new ReplicaReply.StaleEpoch(CORRELATION, 5, 8)));
         assertFalse(machine.isDone());
         assertFalse(machine.hasEvent());
-        assertTrue(machine.mayGoOnAnew());
+        assertTrue(machine.maySwitchEpoch());
     }
 
     @Test
@@ -262,7 +262,7 @@ class WriteMachineTest {
 
     /// Another client set an expiry between the attempts. An expiry is not a conflicting value.
     @Test
-    void aRepetitionLeavesAnExpiryBesideItAlone() {
+    void retryKeepsConcurrentExpiry() {
         begin(null, true);
         Sibling expiry = new Sibling(
                 dot(B, 9), 2_000, OperationHarness.operation(88), null, new Expiry(9_000, 1_000, WRITTEN.context()));
@@ -278,7 +278,7 @@ class WriteMachineTest {
 
     /// The expiry was set on an earlier value, possibly before this write began.
     @Test
-    void aRepetitionSupersedesAnExpiryOfAValueThatIsGone() {
+    void retrySupersedesExpiryOfRemovedValue() {
         begin(null, true);
         Dot gone = dot(C, 3);
         Sibling expiry = new Sibling(
@@ -299,7 +299,7 @@ class WriteMachineTest {
 
     /// A majority read may have returned the write from two replicas other than this node.
     @Test
-    void aRepetitionAsksMoreThanItselfHoweverManyItsLevelReaches() {
+    void retryAsksOtherReplicasEvenIfWIsAll() {
         ClientOperation.Put put =
                 new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.AGAIN, 3);
         Level all = new Level(3, 3);
@@ -313,7 +313,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void aPassiveWriteIsSentToNobody() {
+    void passiveWriteIsNotPushedToReplicas() {
         var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.FIRST, 0);
         Level passive = new Level(1, 1, ConflictRule.SIBLINGS, false);
         stand.begin(
@@ -351,7 +351,7 @@ class WriteMachineTest {
     /// The replicas have purged a sibling that this node still holds beside the write. An exchange resolves the
     /// difference.
     @Test
-    void offersAgainWhatReplicasHaveSeenBefore() {
+    void resendsWriteRejectedAsSeenBefore() {
         begin(VersionVector.EMPTY, false);
         stand.reply(A, created(FIRST, WRITTEN, false));
         stand.reply(A, stored(FIRST));
@@ -375,7 +375,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void whatTheOwnReplicaHadDoneBeforeIsMadeDurableOnW() {
+    void replicatesLocallyExecutedWriteToWReplicas() {
         begin(null, false);
         ReplicaRequest frame = merge(FIRST, WRITTEN);
         assertEquals(
@@ -391,7 +391,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void aRepetitionIsLookedUpBeforeItIsCarriedOut() {
+    void retryIsLookedUpBeforeExecution() {
         ReplicaRequest recall = new ReplicaRequest.Recall(routing(RECALL), KEY, OPERATION);
         assertEquals(
                 List.of(asked(A, recall, 1000), asked(B, recall, 1000), asked(C, recall, 1000)),
@@ -405,14 +405,14 @@ class WriteMachineTest {
     }
 
     @Test
-    void asksForMemoriesAgain() {
+    void resendsLookup() {
         begin(null, true);
         stand.reply(B, recalled(Memory.NEVER, StoredObject.ABSENT));
         assertEquals(List.of(A, C), receivers(stand.afterMillis(200)));
     }
 
     @Test
-    void aRepetitionThatOneReplicaRemembersIsMadeDurableInstead() {
+    void retryKnownToOneReplicaIsReplicatedNotExecuted() {
         begin(null, true);
         stand.reply(B, recalled(Memory.SEEN, WRITTEN));
         ReplicaRequest frame = merge(RECALL, WRITTEN);
@@ -426,7 +426,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void aRepetitionMakesUpForTheSupersedeRoundItsFirstTryMissed() {
+    void retryRunsSupersedeRoundThatFirstAttemptMissed() {
         begin(null, true);
         StoredObject both = StoredObject.of(
                 VersionVector.of(dot(A, 1)).with(dot(B, 8)),
@@ -442,7 +442,7 @@ class WriteMachineTest {
     /// One of two concurrent siblings superseded the event. It is impossible to tell which siblings the round
     /// should have superseded.
     @Test
-    void aRepetitionWhoseEventIsGoneBesideSiblingsIsUnknown() {
+    void retryOfSupersededEventWithSiblingsIsUnknown() {
         begin(null, true);
         StoredObject others = StoredObject.of(
                 VersionVector.of(dot(A, 1)).with(dot(B, 8)).with(dot(C, 2)),
@@ -454,7 +454,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void aRepetitionThatMayBeForgottenIsUnknown() {
+    void retryThatMayBeForgottenIsUnknown() {
         begin(null, true);
         assertEquals(List.of(), stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT)));
         assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(B, recalled(Memory.FORGOTTEN, StoredObject.ABSENT)));
@@ -462,7 +462,7 @@ class WriteMachineTest {
 
     /// Of any two replicas that have forgotten nothing, one remembers an acknowledged operation.
     @Test
-    void oneThatHasForgottenIsMadeUpForByTheOthers() {
+    void otherReplicasCompensateForOneThatForgot() {
         begin(null, true);
         stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
         assertEquals(List.of(), stand.reply(B, recalled(Memory.NEVER, StoredObject.ABSENT)));
@@ -473,10 +473,10 @@ class WriteMachineTest {
 
     /// The replica that has forgotten may be the one that knew the operation.
     @Test
-    void aRepetitionIsCarriedOutAgainWhereWhoeverHasForgottenCounts() {
+    void retryExecutesTwiceIfForgetfulReplicaCounts() {
         var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.AGAIN, 0);
         var counting =
-                new CoordinatorSettings(OperationHarness.LIMITS, Safeguards.without(Safeguard.COUNT_WHO_REMEMBERS));
+                new CoordinatorSettings(OperationHarness.LIMITS, Safeguards.without(Safeguard.RETRY_CHECK_NEEDS_HISTORY));
         stand.begin(new WriteMachine(stand.target(), OperationHarness.ticket(), put, new Level(2, 2), counting));
         stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
         assertEquals(
@@ -485,7 +485,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void whileOneHasForgottenAndAnotherIsSilentARepetitionWaits() {
+    void retryWaitsIfOneReplicaForgotAndAnotherIsSilent() {
         begin(null, true);
         stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
         stand.reply(B, recalled(Memory.NEVER, StoredObject.ABSENT));
@@ -494,14 +494,14 @@ class WriteMachineTest {
     }
 
     @Test
-    void aRepetitionThatOneRemembersIsNotForgotten() {
+    void retryKnownToOneReplicaIsNotTreatedAsForgotten() {
         begin(null, true);
         stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
         assertEquals(List.of(B, C, A), receivers(stand.reply(B, recalled(Memory.SEEN, WRITTEN))));
     }
 
     @Test
-    void aRepetitionTooFewReplicasCanSpeakForIsUnknown() {
+    void retryIsUnknownIfTooFewReplicasAnswerLookup() {
         begin(null, true);
         assertEquals(List.of(), stand.reply(A, refused(RECALL, Refusal.BOOTSTRAPPING)));
         assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(B, refused(RECALL, Refusal.BOOTSTRAPPING)));
@@ -514,9 +514,9 @@ class WriteMachineTest {
     }
 
     @Test
-    void saysThatATryWasForwarded() {
+    void marksAttemptAsForwarded() {
         assertEquals(
-                List.of(asked(A, create(FIRST, null, Attempt.HANDED_OVER), 1000)),
+                List.of(asked(A, create(FIRST, null, Attempt.FORWARDED), 1000)),
                 stand.begin(forwarded(AttemptCount.FIRST)));
         assertEquals(
                 List.of(asked(A, create(FIRST, null, Attempt.FIRST), 1000)), stand.begin(forwarded(AttemptCount.ONLY)));
@@ -524,7 +524,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void whatWasForwardedIsLookedUpIfAnotherTryWas() {
+    void forwardedWriteIsLookedUpIfAnotherAttemptWas() {
         stand.begin(forwarded(AttemptCount.FIRST));
         ReplicaRequest recall = new ReplicaRequest.Recall(routing(RECALL), KEY, OPERATION);
         assertEquals(
@@ -538,7 +538,7 @@ class WriteMachineTest {
     }
 
     @Test
-    void answersTheCoordinatorThatHandedTheWriteOver() {
+    void repliesToForwardingCoordinator() {
         NodeId asker = new NodeId(0xD);
         Ticket ticket = new Ticket(asker, 77, 1_000_000_000, OperationHarness.trace());
         var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.FIRST, 0);

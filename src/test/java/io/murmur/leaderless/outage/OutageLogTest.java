@@ -48,7 +48,7 @@ final class OutageLogTest {
     }
 
     private Outage newest() {
-        return log.cuts(0).newestFirst().getFirst();
+        return log.history(0).newestFirst().getFirst();
     }
 
     private static Sibling sibling(NodeId writer, long counter, @Nullable String value) {
@@ -83,7 +83,7 @@ final class OutageLogTest {
         assertFalse(log.agreed(PEER, List.of(1), 1_000));
         assertTrue(log.agreed(PEER, List.of(2), 1_100));
         assertEquals(Set.of(OTHER), log.apart());
-        Outage ended = log.cuts(9).newestFirst().getLast();
+        Outage ended = log.history(9).newestFirst().getLast();
         assertEquals(new Outage(PEER, true, 500, 900, 4, 10, 1_000, 1_100, 0, List.of()), ended);
     }
 
@@ -91,7 +91,7 @@ final class OutageLogTest {
     void countsWritesDuringAnOutage() {
         settle();
         log.lost(PEER, 1_000, 20);
-        assertEquals(15, log.cuts(35).newestFirst().getFirst().writes());
+        assertEquals(15, log.history(35).newestFirst().getFirst().writes());
         log.lost(PEER, 1_500, 30);
         log.found(PEER, 2_000, 50);
         log.found(PEER, 2_500, 60);
@@ -118,7 +118,7 @@ final class OutageLogTest {
     void healsAtOnceWithoutSharedPartitions() {
         OutageLog withoutShared = new OutageLog(Map.of(PEER, Set.of()), OutageHistory.NONE, 0);
         withoutShared.found(PEER, 50, 0);
-        assertEquals(50, withoutShared.cuts(0).newestFirst().getFirst().agreedMillis());
+        assertEquals(50, withoutShared.history(0).newestFirst().getFirst().agreedMillis());
     }
 
     @Test
@@ -135,7 +135,7 @@ final class OutageLogTest {
         assertFalse(outage.isHealed());
         log.agreed(PEER, List.of(1), 4_200);
         assertEquals(4_200, newest().agreedMillis());
-        assertEquals(3, log.cuts(5).newestFirst().size());
+        assertEquals(3, log.history(5).newestFirst().size());
     }
 
     @Test
@@ -143,7 +143,7 @@ final class OutageLogTest {
         log.found(PEER, 600, 0);
         log.lost(PEER, 1_000, 2);
         assertEquals(1_000, newest().fromMillis());
-        Outage start = log.cuts(2).newestFirst().getLast();
+        Outage start = log.history(2).newestFirst().getLast();
         assertEquals(List.of(500L, 600L), List.of(start.fromMillis(), start.untilMillis()));
         assertFalse(start.isHealed());
     }
@@ -204,7 +204,7 @@ final class OutageLogTest {
             log.found(PEER, 1_000 + i, 0);
             log.agreed(PEER, List.of(1, 2), 1_000 + i);
         }
-        assertEquals(OutageLog.KEPT_MAX, log.cuts(0).newestFirst().size());
+        assertEquals(OutageLog.KEPT_MAX, log.history(0).newestFirst().size());
         assertEquals(1_000 + OutageLog.KEPT_MAX + 4, newest().fromMillis());
     }
 
@@ -214,16 +214,16 @@ final class OutageLogTest {
         log.lost(PEER, 1_000, 0);
         Sibling own = sibling(SELF, 1, "a");
         log.stored(change(object(own), object(own, sibling(PEER, 1, "b"))));
-        OutageHistory kept = log.cuts(12);
+        OutageHistory kept = log.history(12);
         assertEquals(kept, OutageHistory.decode(kept.encode()));
-        List<Outage> next = newLog(kept).cuts(0).newestFirst();
+        List<Outage> next = newLog(kept).history(0).newestFirst();
         assertEquals(kept.newestFirst(), next.subList(2, next.size()));
     }
 
     @Test
     void refusesMalformedBytes() {
         assertThrows(MalformedBytes.class, () -> OutageHistory.decode(new byte[] {9}));
-        byte[] truncated = Arrays.copyOf(log.cuts(0).encode(), 20);
+        byte[] truncated = Arrays.copyOf(log.history(0).encode(), 20);
         assertThrows(MalformedBytes.class, () -> OutageHistory.decode(truncated));
     }
 
@@ -249,13 +249,13 @@ final class OutageLogTest {
     void forgetsANodeThatIsNoMemberAnyMore() {
         settle();
         log.lost(OTHER, 1_000, 0);
-        OutageHistory before = log.cuts(0);
+        OutageHistory before = log.history(0);
         Map<NodeId, Set<Integer>> left = Map.of(PEER, Set.of(1, 2, 3));
         log.follow(left, Set.of(), 2_000);
         for (OutageLog one : List.of(log, new OutageLog(left, before, 3_000))) {
             assertEquals(
                     List.of(PEER),
-                    one.cuts(0).newestFirst().stream()
+                    one.history(0).newestFirst().stream()
                             .map(Outage::peer)
                             .distinct()
                             .toList());

@@ -68,7 +68,7 @@ class PurgeMachineTest {
                 usual.scanAgainMillis(),
                 usual.everyMillis(),
                 safeguards);
-        return new PurgeMachine(cluster(), namespaces(false), settings, new DialogueTable(7).keep());
+        return new PurgeMachine(cluster(), namespaces(false), settings, new DialogueTable(7).openPermanent());
     }
 
     private ClusterState cluster() {
@@ -111,7 +111,7 @@ class PurgeMachineTest {
 
     private void dies(int partition, String key) {
         step(new PurgeInput.Ticked(true));
-        step(new PurgeInput.Died(new ReplicaNotice.KeyDied(partition, Key.of(key), 99)));
+        step(new PurgeInput.Died(new ReplicaNotice.KeyDeleted(partition, Key.of(key), 99)));
     }
 
     private void votes(NodeId from, boolean holds, long incarnations) {
@@ -146,7 +146,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void withoutTheRuleAMajorityIsEnough() {
+    void withoutSafeguardMajorityIsEnough() {
         machine = machine(Safeguards.without(Safeguard.PURGE_NEEDS_ALL));
         dies(0, "k");
         pass(WAVE);
@@ -156,7 +156,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void leavesAKeyThatOneReplicaHoldsOtherwise() {
+    void keepsKeyThatDiffersOnOneReplica() {
         dies(0, "k");
         pass(WAVE);
         votes(A, true, 5);
@@ -167,7 +167,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void doesNotCountVotesOfBeforeADataDirectoryLostData() {
+    void ignoresVotesFromBeforeDataLoss() {
         dies(0, "k");
         pass(WAVE);
         votes(A, true, 5);
@@ -178,7 +178,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void doesNotCountVotesOfWhoDoesNotKnowAllReplicas() {
+    void ignoresVotesOfNodesThatDoNotKnowAllReplicas() {
         dies(0, "k");
         pass(WAVE);
         votes(A, true, ClusterState.UNKNOWN);
@@ -188,8 +188,8 @@ class PurgeMachineTest {
     }
 
     @Test
-    void withoutTheRuleVotesOfDifferentTimesCount() {
-        machine = machine(Safeguards.without(Safeguard.VOTES_OF_ONE_TIME));
+    void withoutSafeguardVotesFromDifferentTimesCount() {
+        machine = machine(Safeguards.without(Safeguard.VOTES_OF_SAME_INCARNATIONS));
         dies(0, "k");
         pass(WAVE);
         votes(A, true, 5);
@@ -199,7 +199,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void asksAgainAndGivesUpWhenAnReplicaIsSilent() {
+    void retriesThenGivesUpWhenReplicaIsSilent() {
         dies(0, "k");
         pass(WAVE);
         votes(A, true, 5);
@@ -211,7 +211,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void givesUpWhenAnReplicaRefuses() {
+    void givesUpWhenReplicaRefuses() {
         dies(0, "k");
         pass(WAVE);
         long correlation =
@@ -222,7 +222,7 @@ class PurgeMachineTest {
 
     /// The replica must catch up first. Until then it would vote against purging any of the keys.
     @Test
-    void waitsForAnReplicaThatWasAwayUntilItHasCaughtUp() {
+    void waitsUntilReturningReplicaHasCaughtUp() {
         away.add(C);
         dies(0, "k");
         dies(0, "l");
@@ -242,7 +242,7 @@ class PurgeMachineTest {
 
     /// If clients write continuously, two replicas may never be seen to agree.
     @Test
-    void triesOneKeyNowAndThenWhileItDoesNotKnow() {
+    void probesWithOneKeyWhileCatchUpIsUnknown() {
         away.add(C);
         dies(0, "k");
         dies(0, "l");
@@ -261,7 +261,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void anReplicaThatHoldsNothingOfAWaveIsWaitedFor() {
+    void waitsForReplicaThatHoldsNoKeyOfWave() {
         dies(0, "k");
         pass(WAVE);
         votes(C, false, 5);
@@ -275,7 +275,7 @@ class PurgeMachineTest {
 
     /// The key was written again, and the first replica has that write.
     @Test
-    void aKeyThatLivesAgainKeepsNoOtherWaiting() {
+    void rewrittenKeyDoesNotDelayOtherKeys() {
         dies(0, "k");
         pass(WAVE);
         votes(A, false, 5);
@@ -323,14 +323,14 @@ class PurgeMachineTest {
     }
 
     @Test
-    void findsDeadKeysByWalkingOverItsIndex() {
+    void findsDeadKeysByScanningIndex() {
         walks();
         pass(WAVE);
         assertEquals(2, sent(SyncRequest.ListDead.class).size(), "all was found");
     }
 
     @Test
-    void walksAgainSomeTimeAfterAKeyWasLeft() {
+    void rescansLaterAfterSkippingKey() {
         walks();
         votes(C, false, 5);
         pass(PurgeSettings.DEFAULT.scanAgainMillis() + 100);
@@ -338,7 +338,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void asksAgainWhereAnAnswerWasLost() {
+    void retriesAfterLostReply() {
         pass(WAVE + 50);
         pass(30_000 + 200);
         assertEquals(2, sent(SyncRequest.ListDead.class).size());
@@ -350,7 +350,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void walksAgainWhenOthersHaveEnded() {
+    void rescansWhenOtherKeysExpire() {
         long end = 10 * PurgeSettings.DEFAULT.scanAgainMillis();
         walks(end);
         allPurge();
@@ -362,28 +362,28 @@ class PurgeMachineTest {
     }
 
     @Test
-    void walksWhenItIsToldOfAnEnd() {
+    void scansWhenNotifiedOfExpiry() {
         walks();
         allPurge();
         long end = millis + 10 * PurgeSettings.DEFAULT.scanAgainMillis();
-        step(new PurgeInput.Ends(new ReplicaNotice.KeyEnds(0, end)));
+        step(new PurgeInput.Ends(new ReplicaNotice.KeyWillExpire(0, end)));
         pass(end - millis + 100);
         assertEquals(3, sent(SyncRequest.ListDead.class).size());
     }
 
     /// The write arrived late.
     @Test
-    void looksForAValueWhoseEndIsOverWhenItComes() {
+    void scansForValueThatArrivesAlreadyExpired() {
         walks();
         allPurge();
-        step(new PurgeInput.Ends(new ReplicaNotice.KeyEnds(0, millis - 1_000)));
+        step(new PurgeInput.Ends(new ReplicaNotice.KeyWillExpire(0, millis - 1_000)));
         pass(PurgeSettings.DEFAULT.scanAgainMillis() + 100);
         assertEquals(3, sent(SyncRequest.ListDead.class).size());
     }
 
     /// Keys that cannot be purged must not block the keys after them.
     @Test
-    void goesOnWhereItHadToStop() {
+    void resumesScanWhereItStopped() {
         pass(WAVE + 50);
         SyncRequest.ListDead first = sent(SyncRequest.ListDead.class).getFirst();
         List<ListedKey> many = new ArrayList<>();
@@ -412,7 +412,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void whatNoReplicaHasOfAWriterThatEndedIsVoid() {
+    void voidsEventsOfEndedWriterThatNoReplicaHas() {
         misses(new ActorId(C, 1));
         assertEquals(6, sent(ReplicaRequest.VoidVote.class).size());
         misses(new ActorId(C, 1));
@@ -433,7 +433,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void withoutTheRuleAMajorityDecidesWhatIsVoid() {
+    void withoutSafeguardMajorityVoidsEvents() {
         machine = machine(Safeguards.without(Safeguard.VOID_NEEDS_ALL));
         misses(new ActorId(C, 1));
         votesForVoids(A);
@@ -442,7 +442,7 @@ class PurgeMachineTest {
     }
 
     @Test
-    void nothingIsVoidWhileAnReplicaIsAwayOrTheWriterIsUnknown() {
+    void voidsNothingIfReplicaIsUnreachableOrWriterUnknown() {
         misses(new ActorId(D, 1));
         away.add(B);
         misses(new ActorId(C, 1));
@@ -451,9 +451,9 @@ class PurgeMachineTest {
 
     /// The hinted keys on D may contain the events that the replicas lack.
     @Test
-    void whoMayStandInIsAskedToo() {
+    void asksFallbackNodesToo() {
         partitionMap = TestCluster.map(1, List.of(A, B, C), List.of(B, C, D));
-        machine = new PurgeMachine(cluster(), namespaces(true), PurgeSettings.DEFAULT, new DialogueTable(7).keep());
+        machine = new PurgeMachine(cluster(), namespaces(true), PurgeSettings.DEFAULT, new DialogueTable(7).openPermanent());
         misses(new ActorId(D, 1));
         assertEquals(8, sent(ReplicaRequest.VoidVote.class).size());
         List.of(A, B, C).forEach(this::votesForVoids);
@@ -464,7 +464,7 @@ class PurgeMachineTest {
 
     /// The clock is checked even if no deleted key is waiting.
     @Test
-    void looksThroughItsClockWithEachWalk() {
+    void checksClockOnEachScan() {
         pass(WAVE + 50);
         SyncRequest.ShowClocks asked = sent(SyncRequest.ShowClocks.class).getFirst();
         PartitionClock clock = new PartitionClock();
@@ -480,19 +480,19 @@ class PurgeMachineTest {
     }
 
     @Test
-    void whatALivingWriterWroteIsOnItsWay() {
+    void doesNotVoidEventsOfLiveWriter() {
         misses(new ActorId(C, 2));
         assertEquals(List.of(), sent(ReplicaRequest.VoidVote.class));
-        machine = machine(Safeguards.without(Safeguard.VOID_WHAT_HAS_ENDED));
+        machine = machine(Safeguards.without(Safeguard.VOID_NEEDS_ENDED_WRITER));
         misses(new ActorId(C, 2));
         assertEquals(6, sent(ReplicaRequest.VoidVote.class).size());
     }
 
     @Test
-    void keepsOnlySoManyKeysOnTheirWay() {
+    void limitsPendingKeys() {
         step(new PurgeInput.Ticked(true));
         for (int i = 0; i < 6_000; i++) {
-            step(new PurgeInput.Died(new ReplicaNotice.KeyDied(0, Key.of("k" + i), 1)));
+            step(new PurgeInput.Died(new ReplicaNotice.KeyDeleted(0, Key.of("k" + i), 1)));
         }
         assertTrue(machine.waiting() < 5_000, "a scan finds the others");
         pass(WAVE);

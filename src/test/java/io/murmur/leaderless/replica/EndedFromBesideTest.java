@@ -101,7 +101,7 @@ class EndedFromBesideTest {
         deliver(first, second);
         return second.row(KEY).siblings().stream()
                 .filter(Sibling::isValue)
-                .filter(sibling -> second.row(KEY).endOf(sibling) > END + 1_000)
+                .filter(sibling -> second.row(KEY).expiryTimeOf(sibling) > END + 1_000)
                 .map(sibling -> String.valueOf(sibling.value()))
                 .toList();
     }
@@ -113,7 +113,7 @@ class EndedFromBesideTest {
 
     @Test
     void anExpiredValueComesBackWithoutTheSafeguard() {
-        begin(Safeguards.without(Safeguard.DELETE_WHAT_HAS_ENDED));
+        begin(Safeguards.without(Safeguard.DELETE_BEFORE_PURGE));
         assertEquals(2, valuesAfterNextWrite().size());
     }
 
@@ -127,7 +127,7 @@ class EndedFromBesideTest {
         assertEquals(1, first.row(KEY).siblings().size());
         assertEquals(
                 List.of(
-                        new ReplicaNotice.KeyDied(0, Key.of(KEY), ObjectDigest.contentOf(first.row(KEY))),
+                        new ReplicaNotice.KeyDeleted(0, Key.of(KEY), ObjectDigest.contentOf(first.row(KEY))),
                         new ReplicaNotice.KeyExpired(Key.of(KEY))),
                 TestLane.notices(decision.afterDurable()));
     }

@@ -86,7 +86,7 @@ class KnownBugsTest {
             var vote = replica.handle(new ReplicaRequest.PurgeVote(replica.routing(), Key.of(key), digest));
             ReplicaReply reply = TestLane.replies(vote.afterDurable()).getLast();
             assertTrue(
-                    reply instanceof ReplicaReply.PurgeVoted voted && voted.holds(),
+                    reply instanceof ReplicaReply.PurgeVoted voted && voted.agrees(),
                     () -> "not to be purged: " + reply);
         }
         for (TestLane replica : replicas) {
@@ -111,7 +111,7 @@ class KnownBugsTest {
     private static List<String> writeAfterPurge(long incarnation, boolean losesDataDirectory) {
         // Without these two safeguards the node does not stop and does not refuse events it has seen. It must
         // continue here to show the bug.
-        Safeguards withoutSafeguards = Safeguards.without(Safeguard.STOP_WHEN_PUT_BACK, Safeguard.REFUSE_SEEN_BEFORE);
+        Safeguards withoutSafeguards = Safeguards.without(Safeguard.STOP_ON_OLD_COPY, Safeguard.REFUSE_SEEN_BEFORE);
         Safeguards safeguards = incarnation == SAME_INCARNATION ? withoutSafeguards : Safeguards.ALL;
         TestLane primary = new TestLane(0xA, safeguards);
         TestLane other = new TestLane(0xB, safeguards);

@@ -224,7 +224,7 @@ class LaneCountTest {
         assertEquals("12", afterConcurrentIncrement(set("10"), Safeguards.ALL));
         assertEquals("2", afterConcurrentIncrement(new Mutation.Delete(), Safeguards.ALL));
         assertEquals(
-                "9", afterConcurrentIncrement(removal, Safeguards.without(Safeguard.SUBTRACT_WHAT_WAS_SUPERSEDED)));
+                "9", afterConcurrentIncrement(removal, Safeguards.without(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS)));
     }
 
     private static @Nullable String afterConcurrentIncrement(Mutation superseding, Safeguards safeguards) {
@@ -274,7 +274,7 @@ class LaneCountTest {
                 write(at, new Mutation.Expire(SOON));
                 at.wallClock(SOON);
             }
-            createEvent(at, field(5).anew(new Dot(at.self(), 1)), Attempt.SUPERSEDE);
+            createEvent(at, field(5).forSecondRound(new Dot(at.self(), 1)), Attempt.SUPERSEDE);
             assertEquals("5", fieldIn(at), "ended " + hasEnded);
         }
     }

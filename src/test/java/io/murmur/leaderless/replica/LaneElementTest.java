@@ -174,7 +174,7 @@ class LaneElementTest {
 
     @Test
     void supersedesExpiredElementsAtOnceWithoutTheSafeguard() {
-        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.LEARN_OF_ELEMENTS));
+        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.REDO_STALE_ELEMENT_CHANGE));
         write(withoutSafeguard, add("old"));
         write(withoutSafeguard, new Mutation.Expire(SOON));
         withoutSafeguard.wallClock(SOON);
@@ -217,7 +217,7 @@ class LaneElementTest {
                 lane.routing(), Key.of("k"), add("y", "z"), null, lane.operation(), Attempt.FIRST);
         lane.handle(put);
         var back = new ReplicaRequest.CreateEvent(
-                lane.routing(), Key.of("k"), add("y", "z"), null, put.operation(), Attempt.TAKE_BACK);
+                lane.routing(), Key.of("k"), add("y", "z"), null, put.operation(), Attempt.REVERT);
         lane.handle(back);
         assertEquals(List.of("x"), members(lane));
         assertEquals(2, lane.row("k").siblings().size(), "x, and that something was removed");
@@ -314,7 +314,7 @@ class LaneElementTest {
                 List.of(new ReplicaReply.Refused(change.routing().correlation(), Refusal.BEHIND)),
                 TestLane.replies(decision.sendNow()));
         assertEquals(List.of(), decision.events());
-        TestLane unsafe = new TestLane(0xC, Safeguards.without(Safeguard.CHANGE_WHAT_IS_KNOWN));
+        TestLane unsafe = new TestLane(0xC, Safeguards.without(Safeguard.DELTA_NEEDS_BASE));
         unsafe.handle(change);
         unsafe.handle(lane.merge("k", lane.row("k")));
         assertEquals(List.of("y"), members(unsafe), "x counts as removed for ever");

@@ -88,7 +88,7 @@ class LaneExpiryTest {
         Decision<Recorded, ReplicaReply> decision = write("v", SOON);
         assertEquals(SOON, lane.row("k").expiresAt());
         assertEquals(
-                List.of(new ReplicaNotice.KeyEnds(0, SOON)),
+                List.of(new ReplicaNotice.KeyWillExpire(0, SOON)),
                 TestLane.notices(decision.afterDurable()),
                 "somebody purges it");
         assertEquals(1, lane.replica().livingKeys().total());
@@ -214,7 +214,7 @@ class LaneExpiryTest {
     private boolean voted(ReplicaRequest.PurgeVote vote) {
         return ((ReplicaReply.PurgeVoted)
                         TestLane.replies(lane.handle(vote).afterDurable()).getFirst())
-                .holds();
+                .agrees();
     }
 
     @Test

@@ -84,7 +84,7 @@ class LaneHyperLogLogTest {
 
     @Test
     void mergingAtOnceWouldRestoreDeletedElements() {
-        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.UNITE_AFTER_ASKING));
+        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM));
         beyond(peer, write(withoutSafeguard, add("old")));
         peer.handle(peer.delete("k", null));
         beyond(peer, write(withoutSafeguard, add("new")));
@@ -179,7 +179,7 @@ class LaneHyperLogLogTest {
                 lane.routing(), Key.of("k"), add("y"), null, lane.operation(), Attempt.FIRST);
         lane.handle(put);
         lane.handle(new ReplicaRequest.CreateEvent(
-                lane.routing(), Key.of("k"), add("y"), null, put.operation(), Attempt.TAKE_BACK));
+                lane.routing(), Key.of("k"), add("y"), null, put.operation(), Attempt.REVERT));
         assertEquals(of("x"), seen(lane, TestLane.WALL));
         assertEquals(2, lane.row("k").siblings().size(), "x, and that something was taken back");
         write(lane, add("z"));

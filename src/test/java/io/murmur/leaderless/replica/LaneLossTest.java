@@ -36,7 +36,7 @@ class LaneLossTest {
         return assertInstanceOf(
                         ReplicaReply.PurgeVoted.class,
                         TestLane.replies(decision.afterDurable()).getLast())
-                .holds();
+                .agrees();
     }
 
     private static boolean votes(TestLane lane, ActorId actor, long from, long to) {
@@ -58,7 +58,7 @@ class LaneLossTest {
         lane.restartOn(TestLane.blank(), 2, false);
         assertTrue(votes(lane, before, 1, LAST));
         assertFalse(votes(lane, lane.self(), 1, LAST));
-        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.VOID_WHAT_HAS_ENDED));
+        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.VOID_NEEDS_ENDED_WRITER));
         assertTrue(votes(withoutSafeguard, withoutSafeguard.self(), 1, LAST));
     }
 
@@ -77,7 +77,7 @@ class LaneLossTest {
         var damage = new Loaded.Damage(0, false, List.of(dotOfPeer(3)));
         var vote = new ReplicaRequest.VoidVote(lane.routing(), peer.self(), 2, LAST);
         assertFalse(holds(lane.handleDamaged(damage, StoredObject.ABSENT, vote)));
-        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.VOID_WHAT_IS_NOWHERE));
+        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.VOID_NEEDS_NO_COPIES));
         assertTrue(holds(withoutSafeguard.handleDamaged(damage, StoredObject.ABSENT, vote)));
     }
 

@@ -201,7 +201,7 @@ class LaneMergeTest {
     }
 
     @Test
-    void takesOnlyRemovalsWithinTheReserveOfTheDisk() {
+    void acceptsOnlyRemovalsWithinDiskReserve() {
         lane.handle(lane.merge("k", peer.write("k", "v", null), dotOfPeer(1)));
         Set<Refusal> full = Set.of(Refusal.DISK_FULL);
         assertFalse(
@@ -427,7 +427,7 @@ class LaneMergeTest {
     void aSubstituteAcceptsAgainWhatItHasDropped() {
         StoredObject object = peer.write("k", "v", null);
         TestLane substitute = TestLane.ofSubstitute(0xD, Safeguards.ALL);
-        TestLane withoutSafeguard = TestLane.ofSubstitute(0xD, Safeguards.without(Safeguard.STAND_IN_AGAIN));
+        TestLane withoutSafeguard = TestLane.ofSubstitute(0xD, Safeguards.without(Safeguard.FALLBACK_ACCEPTS_AGAIN));
         for (TestLane each : List.of(substitute, withoutSafeguard)) {
             each.handle(each.merge("sloppy:k", object, dotOfPeer(1)));
             each.handle(release(each, "sloppy:k"));

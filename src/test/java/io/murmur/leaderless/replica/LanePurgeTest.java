@@ -60,7 +60,7 @@ class LanePurgeTest {
 
     private boolean votes(String key) {
         return assertInstanceOf(ReplicaReply.PurgeVoted.class, lastReply(lane.handle(voteFor(key))))
-                .holds();
+                .agrees();
     }
 
     private Decision<Recorded, ReplicaReply> purge(String key) {
@@ -77,7 +77,7 @@ class LanePurgeTest {
         lane.write("k", "v", null);
         Decision<Recorded, ReplicaReply> decision = lane.handle(lane.delete("k", null));
         assertEquals(
-                List.of(new ReplicaNotice.KeyDied(0, Key.of("k"), digest("k"))),
+                List.of(new ReplicaNotice.KeyDeleted(0, Key.of("k"), digest("k"))),
                 TestLane.notices(decision.afterDurable()));
         assertEquals(List.of(), TestLane.notices(decision.sendNow()));
     }
@@ -89,7 +89,7 @@ class LanePurgeTest {
         lane.write("k", "again", null);
         assertFalse(votes("k"));
         var other = new ReplicaRequest.PurgeVote(lane.routing(), Key.of("unknown"), 0);
-        assertFalse(((ReplicaReply.PurgeVoted) lastReply(lane.handle(other))).holds());
+        assertFalse(((ReplicaReply.PurgeVoted) lastReply(lane.handle(other))).agrees());
     }
 
     @Test
@@ -133,7 +133,7 @@ class LanePurgeTest {
 
     @Test
     void votesWithoutSyncIfTheSafeguardIsOff() {
-        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.VOUCH_IS_SYNCED));
+        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.PURGE_VOTE_IS_SYNCED));
         withoutSafeguard.handle(withoutSafeguard.delete("os:k", null));
         var vote = new ReplicaRequest.PurgeVote(
                 withoutSafeguard.routing(), Key.of("os:k"), ObjectDigest.contentOf(withoutSafeguard.row("os:k")));

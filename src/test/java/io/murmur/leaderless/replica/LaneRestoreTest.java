@@ -75,7 +75,7 @@ class LaneRestoreTest {
         assertTreeFits(ofPeer);
         assertEquals(1, lane.replica().livingKeys().total());
         assertTrue(lane.replica().clock().covers(new Dot(peer.self(), 1)), "what was fetched is applied");
-        assertEquals(List.of(own.siblings().getFirst().dot()), row(decision).dotsGone());
+        assertEquals(List.of(own.siblings().getFirst().dot()), row(decision).removedDots());
     }
 
     @Test
@@ -102,7 +102,7 @@ class LaneRestoreTest {
 
     @Test
     void doesNotWaitWithoutTheSafeguard() {
-        lane = new TestLane(0xA, Safeguards.without(Safeguard.RESTORE_WHAT_LIVED));
+        lane = new TestLane(0xA, Safeguards.without(Safeguard.RESTORE_ALL_EVENTS));
         StoredObject own = lane.write("k", "v1", null);
         StoredObject ofPeer = peer.write("k", "v2", null);
         restore(damageOf(own), ofPeer, false);
@@ -120,7 +120,7 @@ class LaneRestoreTest {
         assertEquals(StoredObject.ABSENT, lane.row("k"));
         assertTreeFits(StoredObject.ABSENT);
         assertEquals(0, lane.replica().livingKeys().total());
-        assertEquals(List.of(lost), row(decision).dotsGone());
+        assertEquals(List.of(lost), row(decision).removedDots());
         assertTrue(lane.replica().clock().covers(lost), "its name is never given again");
     }
 
@@ -158,7 +158,7 @@ class LaneRestoreTest {
                 ReplicaReply.Memory.FORGOTTEN,
                 assertInstanceOf(ReplicaReply.Recalled.class, safe).memory());
         ReplicaReply unsafe =
-                lookUpAfterLoss(new TestLane(0xA, Safeguards.without(Safeguard.FORGET_WITH_WHAT_IS_LOST)));
+                lookUpAfterLoss(new TestLane(0xA, Safeguards.without(Safeguard.FORGET_OPERATIONS_AFTER_LOST_EVENT)));
         assertEquals(
                 ReplicaReply.Memory.SEEN,
                 assertInstanceOf(ReplicaReply.Recalled.class, unsafe).memory());

@@ -83,7 +83,7 @@ class LaneWriteTest {
                                         new CountChange(0, 1),
                                         new DigestChange(true, 0, ObjectDigest.contentOf(written))),
                                 new RowChange(0, Key.of("k"), StoredObject.ABSENT, written)
-                                        .by(Provenance.Way.WRITTEN, new Now(0, TestLane.WALL)),
+                                        .withProvenance(Provenance.Source.WRITTEN, new Now(0, TestLane.WALL)),
                                 true),
                         new Recorded(new ReplicaEvent.LeaseExtended(0, 11), null, true)),
                 decision.events());
@@ -220,7 +220,7 @@ class LaneWriteTest {
 
     private ReplicaRequest.CreateEvent forwarded(OperationId operation) {
         return new ReplicaRequest.CreateEvent(
-                lane.routing(), Key.of("passive:k"), new Mutation.Delete(), null, operation, Attempt.HANDED_OVER);
+                lane.routing(), Key.of("passive:k"), new Mutation.Delete(), null, operation, Attempt.FORWARDED);
     }
 
     private ReplicaRequest.Recall lookUp(OperationId operation) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.message.ListedRow;
-import io.murmur.leaderless.replica.message.ListedRow.Shown;
+import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply.RowsListed;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
@@ -42,7 +42,7 @@ class MergedPageTest {
     private static final int DOUBTED_MAX = 64;
 
     private static ListedRow living(int key) {
-        return new ListedRow(KEYS.get(key), key, Shown.LIVING);
+        return new ListedRow(KEYS.get(key), key, Visibility.LIVING);
     }
 
     /// The last page of a replica's listing.
@@ -112,9 +112,9 @@ class MergedPageTest {
                 for (StoredObject third : objects) {
                     StoredObject merged = merge.merge(merge.merge(one, other), third);
                     MergedPage page = merge(pageOf(one), pageOf(other), pageOf(third));
-                    doubted += page.doubted().size();
+                    doubted += page.uncertainKeys().size();
                     shown += page.keys().size();
-                    boolean isSure = page.doubted().isEmpty();
+                    boolean isSure = page.uncertainKeys().isEmpty();
                     assertTrue(!isSure || merged.isAliveAt(NOW) == !page.keys().isEmpty(), one + " " + other);
                 }
             }
@@ -131,7 +131,7 @@ class MergedPageTest {
         StoredObject persisted = objects().get(3);
         assertFalse(ended.isAliveAt(NOW) || persisted.isAliveAt(NOW));
         assertTrue(new ObjectMerge(Safeguards.ALL).merge(ended, persisted).isAliveAt(NOW));
-        assertEquals(keys(0), merge(pageOf(ended), pageOf(persisted)).doubted());
+        assertEquals(keys(0), merge(pageOf(ended), pageOf(persisted)).uncertainKeys());
     }
 
     private static RowsListed pageOf(StoredObject object) {

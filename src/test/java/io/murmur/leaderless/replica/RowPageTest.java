@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.message.ListedRow;
-import io.murmur.leaderless.replica.message.ListedRow.Shown;
+import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
@@ -52,10 +52,10 @@ class RowPageTest {
         assertTrue(page.take(keys.get(2), row(NOW, 3)));
         assertTrue(page.take(keys.get(3), row(IndexRow.DELETED_AT, 4)));
         List<ListedRow> rows = List.of(
-                new ListedRow(keys.get(0), 1, Shown.LIVING),
-                new ListedRow(keys.get(1), 2, Shown.LIVING),
-                new ListedRow(keys.get(2), 3, Shown.ENDED),
-                new ListedRow(keys.get(3), 4, Shown.NOTHING));
+                new ListedRow(keys.get(0), 1, Visibility.LIVING),
+                new ListedRow(keys.get(1), 2, Visibility.LIVING),
+                new ListedRow(keys.get(2), 3, Visibility.ENDED),
+                new ListedRow(keys.get(3), 4, Visibility.NOTHING));
         assertEquals(new ReplicaReply.RowsListed(7, rows, 0, true), page.listed());
     }
 

@@ -211,7 +211,7 @@ public final class RandomHistory {
         StoredObject after = merge.change(
                 current.object(),
                 sibling ->
-                        sibling.isOf(actor) && sibling.amountInElement() != null && element.equals(sibling.element()),
+                        sibling.isWrittenBy(actor) && sibling.amountInElement() != null && element.equals(sibling.element()),
                 List.of(written));
         create(replica, new Reached(after, known));
     }

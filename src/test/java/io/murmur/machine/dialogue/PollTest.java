@@ -30,7 +30,7 @@ class PollTest {
     /// Runs the commands of the transcript on a poll and returns the poll's outputs.
     private static final class Stage {
         private final RecordedOutputs<Void> out = new RecordedOutputs<>();
-        private Poll poll = new Poll(List.of(), 0, Patience.steady(0, 0));
+        private Poll poll = new Poll(List.of(), 0, RetryPolicy.fixedInterval(0, 0));
         private long millis;
 
         private Now now() {
@@ -41,7 +41,7 @@ class PollTest {
             String[] words = command.split(" ", -1);
             switch (words[0]) {
                 case "poll" -> {
-                    var patience = new Patience(
+                    var patience = new RetryPolicy(
                             Long.parseLong(words[3]), Long.parseLong(words[4]), Integer.parseInt(words[5]));
                     poll = new Poll(nodes(words[1]), Integer.parseInt(words[2]), patience);
                     poll.ask(new Question(), now(), out);
@@ -72,7 +72,7 @@ class PollTest {
     }
 
     @Test
-    void behavesAsInTheTranscript() throws IOException {
+    void matchesTranscript() throws IOException {
         Stage stage = new Stage();
         List<String> actual = new ArrayList<>();
         for (String line : Files.readAllLines(TRANSCRIPT)) {
@@ -97,12 +97,12 @@ class PollTest {
                     .mapToObj(NodeId::new)
                     .toList();
             int needed = 1 + random.nextInt(nodes.size());
-            Patience patience = new Patience(1 + random.nextInt(50), 100, 1 + random.nextInt(5));
+            RetryPolicy patience = new RetryPolicy(1 + random.nextInt(50), 100, 1 + random.nextInt(5));
             Poll poll = new Poll(nodes, needed, patience);
             RecordedOutputs<Void> out = new RecordedOutputs<>();
             TreeSet<NodeId> agreed = new TreeSet<>();
             poll.ask(new Question(), new Now(0, 0), out);
-            for (long millis = 0; millis <= 100L * patience.asksMax(); millis++) {
+            for (long millis = 0; millis <= 100L * patience.attemptsMax(); millis++) {
                 Now now = new Now(millis * 1_000_000, 0);
                 NodeId from = new NodeId(random.nextInt(nodes.size() + 2));
                 if (random.nextInt(40) == 0) {
@@ -120,7 +120,7 @@ class PollTest {
                     assertTrue(output instanceof Output.Send<Void>(var to, _, _) && !agreed.contains(to));
                 }
             }
-            for (long later = 1; later <= 1 + patience.asksMax(); later++) {
+            for (long later = 1; later <= 1 + patience.attemptsMax(); later++) {
                 Now now = new Now(later << 40, 0);
                 if (poll.tick(now)) {
                     poll.ask(new Question(), now, out);
@@ -135,16 +135,16 @@ class PollTest {
     void quorumsOverlap() {
         for (int replicas = 1; replicas <= 9; replicas++) {
             for (int quorum = 1; quorum <= replicas; quorum++) {
-                assertEquals(replicas + 1, Quorums.meeting(replicas, quorum) + quorum);
+                assertEquals(replicas + 1, Quorums.intersecting(replicas, quorum) + quorum);
             }
-            assertTrue(Quorums.meeting(replicas, Quorums.majorityOf(replicas)) <= Quorums.majorityOf(replicas));
+            assertTrue(Quorums.intersecting(replicas, Quorums.majorityOf(replicas)) <= Quorums.majorityOf(replicas));
         }
     }
 
     @Test
     void dialoguesNeverShareCorrelations() {
         DialogueTable table = new DialogueTable(0xABCDE);
-        Correlations kept = table.keep();
+        Correlations kept = table.openPermanent();
         Correlations first = table.open();
         Correlations second = table.open();
         TreeSet<Long> numbers = new TreeSet<>();

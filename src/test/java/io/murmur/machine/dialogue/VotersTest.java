@@ -29,7 +29,7 @@ final class VotersTest {
     }
 
     @Test
-    void countsTheJoiningAndTheLeavingNodeAsOneAndOnlyTogether() {
+    void joiningAndLeavingNodeCountOnlyTogetherAsOneVote() {
         Voters voters = new Voters(ALL, D, C);
         assertEquals(3, voters.size());
         assertEquals(2, count(voters, A, B));
@@ -42,7 +42,7 @@ final class VotersTest {
     }
 
     @Test
-    void takesAllOfTheShorterListForAnyQuorum() {
+    void allNodesOfShorterListSatisfyItsQuorum() {
         for (Voters voters : List.of(new Voters(ALL, D, null), new Voters(ALL, null, D))) {
             assertEquals(4, voters.size());
             assertEquals(0, count(voters, D));

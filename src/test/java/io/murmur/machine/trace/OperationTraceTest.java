@@ -17,7 +17,7 @@ final class OperationTraceTest {
 
     private static Turn turn(long began, long left) {
         Turn turn = new Turn(began);
-        turn.leave(left);
+        turn.markSent(left);
         return turn;
     }
 
@@ -30,7 +30,7 @@ final class OperationTraceTest {
     }
 
     @Test
-    void breaksDownAWriteFromArrivalToAnswer() {
+    void breaksDownWriteFromArrivalToReply() {
         OperationTrace write = new OperationTrace(A, 100, false);
         write.step(turn(150, 170));
         write.ask(A, 1, false);
@@ -63,7 +63,7 @@ final class OperationTraceTest {
     }
 
     @Test
-    void showsTheWorkOfAReplicaWhoseSecondAnswerEndsTheWrite() {
+    void showsWorkOfReplicaWhoseSecondReplyCompletesWrite() {
         OperationTrace write = new OperationTrace(A, 0, false);
         write.step(turn(0, 0));
         write.ask(A, 1, false);
@@ -76,7 +76,7 @@ final class OperationTraceTest {
     }
 
     @Test
-    void followsTheLastAnswerThatWasNeeded() {
+    void followsLastRequiredReply() {
         OperationTrace read = new OperationTrace(A, 0, false);
         read.step(turn(0, 0));
         read.ask(A, 1, false);
@@ -92,7 +92,7 @@ final class OperationTraceTest {
     }
 
     @Test
-    void countsWaitingForAReplicaThatNeverAnswersAsSilence() {
+    void countsWaitForUnresponsiveReplicaAsSilence() {
         OperationTrace read = new OperationTrace(A, 0, false);
         read.step(turn(0, 10));
         read.ask(B, 1, false);
@@ -111,7 +111,7 @@ final class OperationTraceTest {
     }
 
     @Test
-    void countsLostAndRepeatedMessagesAsNetworkTime() {
+    void countsLostAndResentMessagesAsNetworkTime() {
         OperationTrace write = new OperationTrace(A, 0, false);
         write.step(turn(0, 10));
         write.ask(B, 1, false);
@@ -185,7 +185,7 @@ final class OperationTraceTest {
     }
 
     @Test
-    void countsNoQueueForAnAnswerThatArrivesDuringTheTurn() {
+    void countsNoQueueTimeForReplyDuringSameTurn() {
         OperationTrace write = new OperationTrace(A, 0, false);
         Turn turn = new Turn(10);
         write.step(turn);
@@ -240,7 +240,7 @@ final class OperationTraceTest {
                 trace.ask(nodes.get(random.nextInt(3)), phase, random.nextInt(4) == 0);
             }
             if (random.nextInt(4) > 0) {
-                turn.leave(now + random.nextInt(20));
+                turn.markSent(now + random.nextInt(20));
             }
         }
         trace.step(new Turn(now + random.nextInt(30)));

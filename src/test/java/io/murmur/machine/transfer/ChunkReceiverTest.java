@@ -8,7 +8,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Output;
 import io.murmur.machine.RecordedOutputs;
-import io.murmur.machine.transfer.TransferLimits.Room;
+import io.murmur.machine.transfer.TransferLimits.MemoryLimits;
 import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.ChunkMessage.Granted;
 import io.murmur.machine.transfer.message.ChunkMessage.Offered;
@@ -121,7 +121,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void takesAMessageWhosePiecesCameInAnyOrder() {
+    void deliversMessageWhosePiecesArriveOutOfOrder() {
         offered(1, 3_500);
         for (int index : new int[] {3, 1, 0, 1}) {
             sent(1, 3_500, index);
@@ -133,7 +133,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void takesAMessageOnceHoweverOftenItsPiecesCome() {
+    void deliversMessageOnceDespiteDuplicatePieces() {
         offered(1, 1_500);
         sent(1, 1_500, 0);
         sent(1, 1_500, 1);
@@ -146,7 +146,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void mayTakeAMessageTwiceOnceItForgotTheFirst() {
+    void mayDeliverMessageTwiceAfterForgettingTransfer() {
         use(Limits.SMALL.remembering(10, 1));
         for (long number : new long[] {1, 2, 1}) {
             offered(number, 1_000);
@@ -156,7 +156,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void doesNotTakeADamagedMessage() {
+    void rejectsDamagedMessage() {
         on(PEER, new Offered(id(1), BOOT, 1_000, 1024, message(1_000).crc32c() + 1, -1));
         assertEquals(stopped(1, StopReason.DAMAGED), sent(1, 1_000, 0));
         assertEquals(List.of(), taken);
@@ -165,24 +165,24 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void refusesWhatIsMeantForAnotherBoot() {
+    void rejectsOfferForAnotherBoot() {
         assertEquals(stopped(1, StopReason.OTHER_BOOT), on(PEER, new Offered(id(1), BOOT + 1, 1_000, 1024, 0, -1)));
         assertFalse(receiver.hasWork());
     }
 
     @Test
-    void refusesWhatIsTooLarge() {
+    void rejectsOversizedMessage() {
         assertEquals(granted(1, 0, 4), offered(1, 20_000));
         assertEquals(stopped(2, StopReason.TOO_LARGE), offered(2, 20_001));
     }
 
     @Test
-    void doesNotKnowWhatWasNeverOffered() {
+    void rejectsPieceOfUnknownTransfer() {
         assertEquals(stopped(1, StopReason.UNKNOWN_TRANSFER), sent(1, 1_000, 0));
     }
 
     @Test
-    void ignoresPiecesThatCannotBe() {
+    void ignoresInvalidPieces() {
         offered(1, 6_000);
         assertEquals(List.of(), on(PEER, new Sent(id(1), 6, message(1_024))));
         assertEquals(List.of(), on(PEER, new Sent(id(1), 0, message(1_000))));
@@ -192,7 +192,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void holdsNoMoreOfOneSenderThanItsShare() {
+    void limitsBytesPerSender() {
         offered(1, 20_000);
         offered(2, 20_000);
         assertEquals(granted(3, 0, 0), offered(3, 1));
@@ -201,7 +201,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void holdsNoMoreOfAllSendersThanItsRoom() {
+    void limitsTotalBytesOfAllSenders() {
         offered(1, 20_000);
         offered(2, 20_000);
         offered(OTHER, 3, 19_999);
@@ -210,8 +210,8 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void hasNoMoreTransfersThanItMay() {
-        use(Limits.SMALL.incoming(new Room(60_000, 40_000, 3, 2)));
+    void limitsNumberOfTransfers() {
+        use(Limits.SMALL.incoming(new MemoryLimits(60_000, 40_000, 3, 2)));
         offered(1, 10);
         offered(2, 10);
         assertEquals(granted(3, 0, 0), offered(3, 10));
@@ -220,8 +220,8 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void listensToNoMoreWaitingOffersThanItMay() {
-        use(Limits.SMALL.outgoing(new Room(100_000, 60_000, 2, 2)).remembering(2, 50));
+    void limitsNumberOfWaitingOffers() {
+        use(Limits.SMALL.outgoing(new MemoryLimits(100_000, 60_000, 2, 2)).remembering(2, 50));
         offered(1, 20_000);
         offered(2, 20_000);
         offered(3, 10);
@@ -232,7 +232,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void neverLetsTheSmallOvertakeTheLarge() {
+    void smallOffersDoNotOvertakeWaitingLargeOffer() {
         offered(1, 20_000);
         offered(2, 15_000);
         offered(OTHER, 3, 20_000);
@@ -248,8 +248,8 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void givesRoomFirstToTheSenderThatHoldsLeast() {
-        use(Limits.SMALL.incoming(new Room(60_000, 40_000, 2, 2)));
+    void grantsCapacityFirstToSenderThatUsesLeast() {
+        use(Limits.SMALL.incoming(new MemoryLimits(60_000, 40_000, 2, 2)));
         offered(1, 10);
         offered(OTHER, 2, 10);
         offered(3, 10);
@@ -261,7 +261,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void letsOtherSendersPassOneWhoseShareIsFull() {
+    void senderAtItsLimitDoesNotBlockOthers() {
         offered(1, 20_000);
         offered(2, 20_000);
         offered(3, 20_000);
@@ -270,7 +270,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void forgetsAfterSilenceAndSaysSo() {
+    void dropsSilentTransferAndReportsIt() {
         offered(1, 3_000);
         sent(1, 3_000, 0);
         after(1_999);
@@ -286,7 +286,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void makesRoomForWhoWaitsWhenOthersAreForgotten() {
+    void grantsWaitingOfferWhenOtherTransfersTimeOut() {
         offered(1, 20_000);
         offered(2, 20_000);
         after(1_500);
@@ -295,7 +295,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void forgetsWhatIsWithdrawn() {
+    void dropsWithdrawnTransfer() {
         offered(1, 3_000);
         assertEquals(List.of(), on(PEER, new Stopped(id(1), StopReason.WITHDRAWN)));
         assertFalse(receiver.hasWork());
@@ -303,7 +303,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void makesNoArrayBeforeTheFirstPiece() {
+    void allocatesNoBufferBeforeFirstPiece() {
         offered(1, 20_000);
         assertEquals(0, allocated());
         sent(1, 20_000, 0);
@@ -311,7 +311,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void subtractsWhatTheTransferTookFromTheTimeThatRemains() {
+    void subtractsTransferDurationFromRemainingTime() {
         on(PEER, offer(1, 1_500, 1_000));
         nanos += 400 * MILLI;
         on(PEER, offer(1, 1_500, 600));
@@ -321,7 +321,7 @@ class ChunkReceiverTest {
     }
 
     @Test
-    void saysThatNoTimeRemainsWhenItIsOver() {
+    void reportsZeroRemainingTimeAfterDeadline() {
         on(PEER, offer(1, 1_000, 100));
         nanos += 200 * MILLI;
         sent(1, 1_000, 0);

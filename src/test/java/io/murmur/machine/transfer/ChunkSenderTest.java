@@ -12,7 +12,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Output;
 import io.murmur.machine.RecordedOutputs;
-import io.murmur.machine.transfer.TransferLimits.Room;
+import io.murmur.machine.transfer.TransferLimits.MemoryLimits;
 import io.murmur.machine.transfer.TransferLimits.Timeouts;
 import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.ChunkMessage.Granted;
@@ -123,7 +123,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void sendsWhatIsGrantedAndNoMore() {
+    void sendsOnlyGrantedPieces() {
         submit(3_000);
         assertEquals("1:0 1:1", pieces(granted(1, 0, 2)));
         assertEquals("1:2", pieces(granted(1, 1, 3)));
@@ -141,7 +141,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void hasNoMoreInFlightToOneReceiverThanItMay() {
+    void limitsPiecesInFlightPerReceiver() {
         submit(10_000);
         submit(10_000);
         assertEquals("1:0 1:1 1:2 1:3", pieces(granted(1, 0, 4)));
@@ -164,7 +164,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void sendsAgainWhatIsNotAcknowledged() {
+    void resendsUnacknowledgedPieces() {
         submit(6_000);
         granted(1, 0, 4);
         granted(1, 1, 4);
@@ -176,7 +176,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void passesTheTurnOnWhenAPieceIsNotAcknowledged() {
+    void switchesToNextTransferWhenPieceIsNotAcknowledged() {
         use(Limits.SMALL.credit(4, 1));
         submit(1_000);
         submit(1_000);
@@ -187,7 +187,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void waitsTwiceAsLongWithEachAttempt() {
+    void doublesRetryDelayWithEachAttempt() {
         submit(1_000);
         List<Long> times = new ArrayList<>();
         for (long millis = 10; millis <= 2_000; millis += 10) {
@@ -200,7 +200,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void waitsForRoomAsLongAsTheReceiverSaysSo() {
+    void waitsForCapacityWhileReceiverKeepsReplying() {
         submit(1_000);
         for (int i = 0; i < 100; i++) {
             granted(1, 0, 0);
@@ -211,7 +211,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void givesUpWhenTheTimeIsOver() {
+    void abortsTransferAtDeadline() {
         submit(PEER, 1_000, 150);
         granted(1, 0, 0);
         after(100);
@@ -221,13 +221,13 @@ class ChunkSenderTest {
     }
 
     @Test
-    void saysWithEachOfferHowMuchTimeRemains() {
+    void includesRemainingTimeInEachOffer() {
         submit(PEER, 1_000, 450);
         assertEquals(350, ((Offered) after(100).getFirst()).remainingMillis());
     }
 
     @Test
-    void givesUpWhatNobodyWaitsForAfterItsLifetime() {
+    void abortsTransferWithoutDeadlineAfterItsLifetime() {
         use(Limits.SMALL.timeouts(new Timeouts(100, 1000, 3_000, 2_000)));
         submit(1_000);
         after(2_999);
@@ -237,7 +237,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void isSureOfNonDeliveryOnlyWhileAPieceNeverLeft() {
+    void reportsCertainNonDeliveryOnlyIfSomePieceWasNeverSent() {
         submit(PEER, 3_000, 500);
         submit(PEER, 3_000, 500);
         granted(1, 0, 2);
@@ -251,7 +251,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void givesUpWhatTheReceiverRefuses() {
+    void abortsTransferThatReceiverRejects() {
         submit(1_000);
         submit(1_000);
         stopped(1, StopReason.TOO_LARGE);
@@ -262,7 +262,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void givesUpWhatTheReceiverHasLost() {
+    void abortsTransferThatReceiverHasLost() {
         submit(1_000);
         granted(1, 0, 1);
         assertEquals(List.of(new Stopped(id(1), StopReason.WITHDRAWN)), stopped(1, StopReason.UNKNOWN_TRANSFER));
@@ -271,13 +271,13 @@ class ChunkSenderTest {
     }
 
     @Test
-    void withdrawsWhatItDoesNotKnow() {
+    void withdrawsUnknownTransfer() {
         var stranger = new Granted(new TransferId(1, 99), 0, 0, 1);
         assertEquals(List.of(new Stopped(stranger.transfer(), StopReason.WITHDRAWN)), on(PEER, stranger));
     }
 
     @Test
-    void ignoresGrantsThatCannotBe() {
+    void ignoresInvalidGrants() {
         submit(3_000);
         assertEquals(List.of(), granted(1, 0, 4));
         assertEquals(List.of(), granted(1, 2, 1));
@@ -285,15 +285,15 @@ class ChunkSenderTest {
     }
 
     @Test
-    void refusesWhatIsTooLarge() {
+    void rejectsOversizedMessage() {
         assertEquals(1, submit(20_000).size());
         assertEquals(List.of(), submit(20_001));
         assertGivenUp(GiveUpReason.TOO_LARGE, true);
     }
 
     @Test
-    void refusesWhatItHasNoRoomFor() {
-        use(Limits.SMALL.outgoing(new Room(50_000, 30_000, 5, 4)));
+    void rejectsMessageBeyondByteLimit() {
+        use(Limits.SMALL.outgoing(new MemoryLimits(50_000, 30_000, 5, 4)));
         submit(20_000);
         submit(10_000);
         assertEquals(List.of(), outcomes);
@@ -306,8 +306,8 @@ class ChunkSenderTest {
     }
 
     @Test
-    void refusesTooManyAtOnce() {
-        use(Limits.SMALL.outgoing(new Room(50_000, 30_000, 5, 4)));
+    void rejectsMessageBeyondTransferLimit() {
+        use(Limits.SMALL.outgoing(new MemoryLimits(50_000, 30_000, 5, 4)));
         for (int i = 0; i < 4; i++) {
             submit(1);
         }
@@ -321,8 +321,8 @@ class ChunkSenderTest {
     }
 
     @Test
-    void hasRoomAgainWhenAMessageIsThrough() {
-        use(Limits.SMALL.outgoing(new Room(20_000, 20_000, 1, 1)));
+    void freesCapacityWhenTransferCompletes() {
+        use(Limits.SMALL.outgoing(new MemoryLimits(20_000, 20_000, 1, 1)));
         submit(1_000);
         granted(1, 0, 1);
         granted(1, 1, 1);
@@ -330,7 +330,7 @@ class ChunkSenderTest {
     }
 
     @Test
-    void allocatesNextToNothingOnTicks() {
+    void allocatesAlmostNothingOnTicks() {
         use(new Limits(TransferLimits.DEFAULT));
         for (int i = 0; i < 50; i++) {
             submit(new NodeId(i % 3), 300_000, -1);

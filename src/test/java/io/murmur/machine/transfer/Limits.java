@@ -1,7 +1,7 @@
 package io.murmur.machine.transfer;
 
 import io.murmur.machine.transfer.TransferLimits.Credit;
-import io.murmur.machine.transfer.TransferLimits.Room;
+import io.murmur.machine.transfer.TransferLimits.MemoryLimits;
 import io.murmur.machine.transfer.TransferLimits.Timeouts;
 
 /// Small transfer limits for tests. Each method changes one limit.
@@ -12,8 +12,8 @@ record Limits(TransferLimits now) {
             1024,
             20_000,
             new Credit(4, 8),
-            new Room(100_000, 60_000, 20, 10),
-            new Room(60_000, 40_000, 8, 4),
+            new MemoryLimits(100_000, 60_000, 20, 10),
+            new MemoryLimits(60_000, 40_000, 8, 4),
             10,
             50,
             new Timeouts(100, 3, 20_000, 2_000)));
@@ -42,7 +42,7 @@ record Limits(TransferLimits now) {
                 now.timeouts()));
     }
 
-    Limits outgoing(Room room) {
+    Limits outgoing(MemoryLimits room) {
         return new Limits(new TransferLimits(
                 now.pieceBytes(),
                 now.messageBytesMax(),
@@ -54,7 +54,7 @@ record Limits(TransferLimits now) {
                 now.timeouts()));
     }
 
-    Limits incoming(Room room) {
+    Limits incoming(MemoryLimits room) {
         return new Limits(new TransferLimits(
                 now.pieceBytes(),
                 now.messageBytesMax(),

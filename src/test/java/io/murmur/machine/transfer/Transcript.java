@@ -6,7 +6,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Output;
 import io.murmur.machine.RecordedOutputs;
 import io.murmur.machine.transfer.TransferLimits.Credit;
-import io.murmur.machine.transfer.TransferLimits.Room;
+import io.murmur.machine.transfer.TransferLimits.MemoryLimits;
 import io.murmur.machine.transfer.TransferLimits.Timeouts;
 import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.StopReason;
@@ -49,8 +49,8 @@ final class Transcript {
             64 * 1024,
             1 << 20,
             new Credit(4, 6),
-            new Room(3 << 20, 2 << 20, 8, 8),
-            new Room(2 << 20, 3 << 19, 8, 8),
+            new MemoryLimits(3 << 20, 2 << 20, 8, 8),
+            new MemoryLimits(2 << 20, 3 << 19, 8, 8),
             8,
             100,
             new Timeouts(200, 6, 10_000, 4_000));

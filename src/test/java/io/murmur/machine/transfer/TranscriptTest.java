@@ -25,12 +25,12 @@ class TranscriptTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void goesAsWritten(Path scenario) throws IOException {
+    void matchesTranscript(Path scenario) throws IOException {
         assertEquals(Files.readString(scenario), Transcript.play(Files.readAllLines(scenario)));
     }
 
     @Test
-    void thereAreScenarios() throws IOException {
+    void scenariosExist() throws IOException {
         assertFalse(scenarios().isEmpty());
     }
 

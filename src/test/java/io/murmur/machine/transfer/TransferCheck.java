@@ -3,7 +3,7 @@ package io.murmur.machine.transfer;
 import io.murmur.bytes.ByteChain;
 import io.murmur.bytes.ByteSlice;
 import io.murmur.machine.NodeId;
-import io.murmur.machine.transfer.TransferLimits.Room;
+import io.murmur.machine.transfer.TransferLimits.MemoryLimits;
 import io.murmur.machine.transfer.message.ChunkMessage.Granted;
 import io.murmur.machine.transfer.message.ChunkMessage.Sent;
 import io.murmur.machine.transfer.message.TransferId;
@@ -75,7 +75,7 @@ final class TransferCheck {
     }
 
     void receiverStands(ChunkReceiver receiver, Iterable<NodeId> peers) {
-        Room room = limits.incoming();
+        MemoryLimits room = limits.incoming();
         long allocated = 0;
         long admitted = 0;
         for (NodeId from : peers) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.bytes.ByteSlice;
 import io.murmur.machine.transfer.TransferCheck.Broken;
 import io.murmur.machine.transfer.TransferLimits.Credit;
-import io.murmur.machine.transfer.TransferLimits.Room;
+import io.murmur.machine.transfer.TransferLimits.MemoryLimits;
 import io.murmur.machine.transfer.TransferLimits.Timeouts;
 import io.murmur.machine.transfer.TransferWorld.Faults;
 import io.murmur.machine.transfer.message.ChunkMessage;
@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TransferCheckTest {
 
     private static final int SEEDS = 40;
-    private static final Room WIDE = new Room(1 << 20, 1 << 20, 500, 500);
+    private static final MemoryLimits WIDE = new MemoryLimits(1 << 20, 1 << 20, 500, 500);
     private static final Limits STRICT = Limits.SMALL
             .credit(3, 5)
             .remembering(12, 60)
-            .outgoing(new Room(90_000, 90_000, 12, 12))
-            .incoming(new Room(30_000, 25_000, 4, 3));
+            .outgoing(new MemoryLimits(90_000, 90_000, 12, 12))
+            .incoming(new MemoryLimits(30_000, 25_000, 4, 3));
 
     /// Limits in which one rule has no effect, and the violation that the checker must report.
     record Mutant(String complaint, Limits limits) {
@@ -45,13 +45,13 @@ class TransferCheckTest {
         return List.of(
                 new Mutant("a window is too wide", STRICT.credit(4, 5)),
                 new Mutant("a sender has too many pieces in flight", STRICT.credit(3, 60)),
-                new Mutant("a sender holds too many bytes", STRICT.outgoing(new Room(1 << 20, 1 << 20, 12, 12))),
+                new Mutant("a sender holds too many bytes", STRICT.outgoing(new MemoryLimits(1 << 20, 1 << 20, 12, 12))),
                 new Mutant(
                         "a sender has too many transfers",
-                        STRICT.remembering(80, 60).outgoing(new Room(90_000, 90_000, 80, 80))),
-                new Mutant("a receiver allocates too much", STRICT.incoming(new Room(60_000, 25_000, 4, 3))),
-                new Mutant("a receiver holds too much of one sender", STRICT.incoming(new Room(30_000, 30_000, 4, 3))),
-                new Mutant("a receiver has too many transfers", STRICT.incoming(new Room(30_000, 25_000, 9, 3))));
+                        STRICT.remembering(80, 60).outgoing(new MemoryLimits(90_000, 90_000, 80, 80))),
+                new Mutant("a receiver allocates too much", STRICT.incoming(new MemoryLimits(60_000, 25_000, 4, 3))),
+                new Mutant("a receiver holds too much of one sender", STRICT.incoming(new MemoryLimits(30_000, 30_000, 4, 3))),
+                new Mutant("a receiver has too many transfers", STRICT.incoming(new MemoryLimits(30_000, 25_000, 9, 3))));
     }
 
     private static void run(long seed, TransferLimits machines, TransferLimits believed) {
@@ -77,7 +77,7 @@ class TransferCheckTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
-    void noticesALoosenedLimit(Mutant mutant) {
+    void detectsLoosenedLimit(Mutant mutant) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             try {
                 run(seed, mutant.limits().now(), STRICT.now());
@@ -109,7 +109,7 @@ class TransferCheckTest {
     }
 
     @Test
-    void theChecksumKeepsDamagedMessagesOut() {
+    void checksumRejectsDamagedMessages() {
         TransferWorld world = worldWith(TransferCheckTest::damage);
         long ticket = world.submit(0, 1, 900);
         world.run(30_000);
@@ -121,7 +121,7 @@ class TransferCheckTest {
 
     /// An offer that carries the checksum of the damaged bytes has the same effect as skipping the comparison.
     @Test
-    void noticesAMessageThatIsNotCompared() {
+    void detectsDamagedMessageThatPassesChecksum() {
         ByteSlice expected = damaged(TransferWorld.messageOf(1, 900));
         TransferWorld world = worldWith(message -> message instanceof Offered offered
                 ? new Offered(offered.transfer(), offered.targetBoot(), offered.bytes(), 1024, expected.crc32c(), -1)
@@ -132,7 +132,7 @@ class TransferCheckTest {
     }
 
     @Test
-    void noticesPiecesWithoutCredit() {
+    void detectsPiecesSentWithoutCredit() {
         TransferWorld world = worldWith(message -> message instanceof Granted(var id, var received, _, var upTo)
                 ? new Granted(id, received, 0, Math.min(9, upTo + 1))
                 : message);
@@ -142,7 +142,7 @@ class TransferCheckTest {
     }
 
     @Test
-    void noticesAMessageGivenToAnotherBoot() {
+    void detectsMessageDeliveredToAnotherBoot() {
         TransferWorld world = worldWith(UnaryOperator.identity());
         world.submit(0, 1, 9_000);
         world.restart(1);
@@ -156,7 +156,7 @@ class TransferCheckTest {
 
     /// A receiver that forgets a transfer at once delivers a duplicate of that transfer again.
     @Test
-    void noticesAMessageTakenTwice() {
+    void detectsMessageDeliveredTwice() {
         TransferLimits forgetful = Limits.SMALL.remembering(10, 1).now();
         boolean noticed = false;
         for (long seed = 1; seed <= SEEDS && !noticed; seed++) {
@@ -175,7 +175,7 @@ class TransferCheckTest {
     }
 
     @Test
-    void noticesOverlongPieces() {
+    void detectsOversizedPieces() {
         TransferLimits machines = Limits.SMALL.now();
         TransferLimits believed = new TransferLimits(
                 1024,
@@ -201,7 +201,7 @@ class TransferCheckTest {
     }
 
     @Test
-    void noticesOverlongMessages() {
+    void detectsOversizedMessages() {
         TransferLimits believed = Limits.SMALL.messageBytesMax(8_000).now();
         TransferWorld world = new TransferWorld(1, 2, Limits.SMALL.now(), new TransferCheck(believed));
         world.submit(0, 1, 9_000);

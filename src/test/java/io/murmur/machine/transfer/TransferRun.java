@@ -1,7 +1,7 @@
 package io.murmur.machine.transfer;
 
 import io.murmur.machine.transfer.TransferLimits.Credit;
-import io.murmur.machine.transfer.TransferLimits.Room;
+import io.murmur.machine.transfer.TransferLimits.MemoryLimits;
 import io.murmur.machine.transfer.TransferLimits.Timeouts;
 import io.murmur.machine.transfer.TransferWorld.Faults;
 import java.util.SplittableRandom;
@@ -29,12 +29,12 @@ public final class TransferRun {
         int peerBytes = MESSAGE_BYTES_MAX + random.nextInt(60_000);
         int allBytes = peerBytes + random.nextInt(60_000);
         int peerTransfers = 1 + random.nextInt(6);
-        Room incoming = new Room(allBytes, peerBytes, peerTransfers + random.nextInt(6), peerTransfers);
+        MemoryLimits incoming = new MemoryLimits(allBytes, peerBytes, peerTransfers + random.nextInt(6), peerTransfers);
         return new TransferLimits(
                 1024 + random.nextInt(3000),
                 MESSAGE_BYTES_MAX,
                 new Credit(1 + random.nextInt(8), 1 + random.nextInt(12)),
-                new Room(400_000, 250_000, 40, 30),
+                new MemoryLimits(400_000, 250_000, 40, 30),
                 incoming,
                 30 + random.nextInt(10),
                 5_000,

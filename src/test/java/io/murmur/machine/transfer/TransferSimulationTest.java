@@ -52,12 +52,12 @@ class TransferSimulationTest {
     }
 
     @Test
-    void survivesLossRepetitionDelayAndRestarts() {
+    void survivesLossDuplicationDelayAndRestarts() {
         forEachSeed(SEEDS, seed -> goodTimes(TransferRun.badTimes(seed)));
     }
 
     @Test
-    void getsEverythingThroughWithoutFaults() {
+    void deliversAllMessagesWithoutFaults() {
         forEachSeed(SEEDS / 5, seed -> {
             TransferLimits limits = TransferRun.limits(new SplittableRandom(seed));
             TransferWorld world = new TransferWorld(seed, NODES, limits, new TransferCheck(limits));
@@ -72,7 +72,7 @@ class TransferSimulationTest {
     }
 
     @Test
-    void mostMessagesGetThroughEvenWhenHalfOfAllIsLost() {
+    void deliversMostMessagesDespiteFiftyPercentLoss() {
         int[] taken = new int[1];
         forEachSeed(SEEDS, seed -> {
             TransferLimits limits = TransferRun.limits(new SplittableRandom(seed));
@@ -88,7 +88,7 @@ class TransferSimulationTest {
 
     /// A node that always has more messages to send, of any size, must not prevent other nodes from sending.
     @Test
-    void nobodyStarves() {
+    void noSenderStarves() {
         forEachSeed(SEEDS / 5, seed -> {
             TransferLimits limits = TransferRun.limits(new SplittableRandom(seed));
             TransferWorld world = new TransferWorld(seed, NODES, limits, new TransferCheck(limits));

@@ -82,7 +82,7 @@ final class LostProtectionTest {
     /// Follows the advice exactly as it is printed.
     @ParameterizedTest
     @ValueSource(strings = {PASSWORD, TLS, PASSWORD + ", " + TLS})
-    void opensOnPurposeWithTheSettingsThatItNames(String before) throws Exception {
+    void startsUnprotectedWithTheSuggestedSettings(String before) throws Exception {
         start(before);
         String said = refusal("");
         String advice = said.substring(said.indexOf("write: ") + "write: ".length());
@@ -92,7 +92,7 @@ final class LostProtectionTest {
 
     /// These are the steps by which a running cluster returns to unencrypted connections, node by node.
     @Test
-    void givesUpEncryptionInSteps() throws Exception {
+    void allowsDisablingEncryptionInSteps() throws Exception {
         start("tls { certificate = c, key = k, authorities = a, nodes = required }");
         start("tls { certificate = c, key = k, authorities = a, nodes = optional }");
         start("");
@@ -106,7 +106,7 @@ final class LostProtectionTest {
                 "on ~* +@all | true",
                 "off | true",
             })
-    void knowsUsersThatCommandsHaveSet(String rules, boolean isClosed) throws Exception {
+    void considersUsersSetByAclCommands(String rules, boolean isClosed) throws Exception {
         byte[] table = UserTable.EMPTY
                 .with("default", new UserRecord(rules, 1, new NodeId(1)))
                 .encoded();
@@ -129,7 +129,7 @@ final class LostProtectionTest {
     }
 
     @Test
-    void doesNotOpenWhenItCannotReadWhatWas() throws Exception {
+    void refusesStartWhenProtectionFileIsUnreadable() throws Exception {
         start(PASSWORD);
         Path file = folder.resolve("protection");
         Files.write(file, new byte[] {1, 2, 3, 4, 5, 6});

@@ -59,7 +59,7 @@ final class OpenNodeCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0", "10.0.0.1", "db1"})
-    void refusesNewNodeThatEverybodyCouldUse(String bind) {
+    void refusesNewUnprotectedNodeOnNetwork(String bind) {
         String sentence = refusal("murmur.node.bind = \"" + bind + "\"");
         for (String setting : List.of(
                 "murmur.node.bind is " + bind,
@@ -78,7 +78,7 @@ final class OpenNodeCheckTest {
     }
 
     @Test
-    void asksForWhatIsMissingOnly() {
+    void errorListsOnlyMissingSettings() {
         String locked = "murmur { node.bind = 0.0.0.0, access.users.default { %s } }";
         for (String closed : List.of("password = sesame", "rules = off", "rules = \"nopass ~* +@read\"")) {
             assertFalse(refusal(locked.formatted(closed)).contains("murmur.access.users"), closed);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.access.Store;
+import io.murmur.access.UserStore;
 import io.murmur.cluster.features.CommonFeatures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ final class SharedUsersTest {
     }
 
     @Test
-    void nodeThatWasAwayLearnsBeforeItLetsClientsIn() throws Exception {
+    void restartedNodeCatchesUpBeforeAcceptingClients() throws Exception {
         nodes.users(0).change("alice", RULES);
         awaitUser(2, "alice", true);
         nodes.stop(2);
@@ -96,7 +96,7 @@ final class SharedUsersTest {
     }
 
     @Test
-    void refusesChangesUntilAllNodesKnowUsers() throws Exception {
+    void refusesChangesUntilAllNodesSupportUsers() throws Exception {
         nodes.close();
         nodes = new ThreeUserNodes(folder.resolve("mixed"), _ -> false);
         nodes.start(0);
@@ -108,10 +108,10 @@ final class SharedUsersTest {
 
     /// If the node is a copy of a running node, its changes would be lost with it.
     @Test
-    void refusesChangesUntilAnotherNodeHasConfirmedIt() throws Exception {
+    void refusesChangesUntilStartIsConfirmed() throws Exception {
         nodes.isConfirmed.set(false);
         nodes.start(0);
-        assertThrows(Store.NotNow.class, () -> nodes.users(0).change("alice", RULES));
+        assertThrows(UserStore.NotNow.class, () -> nodes.users(0).change("alice", RULES));
         assertNull(nodes.users(0).find("alice"));
         nodes.isConfirmed.set(true);
         nodes.users(0).change("alice", RULES);

@@ -78,7 +78,7 @@ final class ThreeUserNodes {
         LocalIdentity identity = new LocalIdentity(self, NodeClock.SYSTEM);
         identity.belongTo(CLUSTER);
         PeerDirectory peers = new PeerDirectory();
-        var ways = new Outbox.Ways(identity, new LocalExchange(), peers, (_, _) -> {}, new FrameStatistics());
+        var ways = new Outbox.Routes(identity, new LocalExchange(), peers, (_, _) -> {}, new FrameStatistics());
         ActorSystem<NodeGuardian.Command> system = ActorSystem.create(
                 NodeGuardian.create(_ -> {}),
                 "users",

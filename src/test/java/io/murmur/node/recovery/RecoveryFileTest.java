@@ -28,12 +28,12 @@ class RecoveryFileTest {
 
     /// Follows the advice in the error message.
     @Test
-    void aDamagedFileIsReplacedByThatOfAnotherNode() throws IOException {
+    void damagedFileCanBeReplacedByCopyFromAnotherNode() throws IOException {
         DataDirectories dataDirectories = new DataDirectories();
         try (DataDirectory one = dataDirectories.opened(folder.resolve("one"));
                 DataDirectory other = dataDirectories.opened(folder.resolve("other"))) {
-            new RecoveryFile(0, RECOVERY).keepIn(one);
-            new RecoveryFile(0, RECOVERY).keepIn(other);
+            new RecoveryFile(0, RECOVERY).storeIn(one);
+            new RecoveryFile(0, RECOVERY).storeIn(other);
             Path damaged = folder.resolve("one/recovery");
             Files.write(damaged, new byte[20]);
             IOException refused = assertThrows(IOException.class, () -> RecoveryFile.read(one, CLUSTER));

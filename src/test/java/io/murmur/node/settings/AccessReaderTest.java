@@ -12,7 +12,7 @@ import io.murmur.access.UserLimits;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.Problems;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,11 +28,11 @@ final class AccessReaderTest {
         Config reference = ConfigurationFile.reference();
         Config config = ConfigFactory.parseString("murmur.access.users { " + users + " }")
                 .withFallback(reference);
-        return AccessReader.users(Readings.of(config, reference, problems).at("murmur.access.users"));
+        return AccessReader.users(ConfigReader.of(config, reference, problems).at("murmur.access.users"));
     }
 
     @Test
-    void findsNobodyByDefault() {
+    void readsNoUsersByDefault() {
         assertEquals(List.of(), read(""));
         assertTrue(problems.isEmpty());
     }
@@ -45,7 +45,7 @@ final class AccessReaderTest {
     }
 
     @Test
-    void takesPasswordsAndHashes() {
+    void acceptsPasswordsAndHashes() {
         String ann = "ann { password = 12345, passwords = [old, \"" + HASH + "\"], rules = \" ~app:*  +@read \" }";
         List<String> words = List.of("on", "~app:*", "+@read", ">12345", ">old", HASH);
         String bob = "bob.rules = \"on " + HASH + " +get\"";
@@ -80,7 +80,7 @@ final class AccessReaderTest {
                         + " | murmur.access.users.ann.passwords is \"(hidden)\"",
                 "\"a b\" { password = hidden1, rules = \"+get\" } | murmur.access.users.\"a b\": Usernames can't",
             })
-    void namesUserAndWordThatAreWrong(String users, String start) {
+    void errorNamesUserAndInvalidRule(String users, String start) {
         read(users);
         List<String> found =
                 assertThrows(BadSettings.class, problems::throwIfAny).problems();

@@ -94,7 +94,7 @@ final class ClusterRulesTest {
     }
 
     @Test
-    void refusesANumberOfReplicasThatIsNone() {
+    void rejectsInvalidReplicaCount() {
         for (String number : List.of("0", "65", "-1", "three", "", "99999999999")) {
             assertRefused("a whole number from 1 to 64", () -> ClusterRules.withReplicas(rules, number));
         }
@@ -102,7 +102,7 @@ final class ClusterRulesTest {
     }
 
     @Test
-    void servesByTheGreaterQuorumsWhileRulesChange() throws BadSettings {
+    void usesLargerQuorumsWhileRulesChange() throws BadSettings {
         Rules turned = with("all", "write-quorum=1", "read-quorum=3");
         assertEquals("default 2/2, all 3/3, cache 1/1, orders 2/2", quorums(rules, turned));
         assertEquals("default 2/2, all 1/3, cache 1/1, orders 2/2", quorums(turned));
@@ -113,7 +113,7 @@ final class ClusterRulesTest {
 
     /// The partitions of `raft` namespaces are numbered in this order.
     @Test
-    void putsANewNamespaceBehindTheOthersWhateverItsName() throws BadSettings {
+    void appendsNewNamespaceRegardlessOfName() throws BadSettings {
         Rules added = with("accounts", "protocol=raft");
         assertEquals("default 2/2, all 3/1, cache 1/1, orders 2/2, accounts 2/2", quorums(added));
         assertEquals(
@@ -138,7 +138,7 @@ final class ClusterRulesTest {
     }
 
     @Test
-    void warnsOfQuorumsThatDoNotMeet() {
+    void warnsOfQuorumsThatDoNotOverlap() {
         List<String> warnings = new ArrayList<>(ClusterRules.warningsOf(with("default", "read-quorum=1")));
         warnings.removeAll(ClusterRules.warningsOf(rules));
         assertTrue(warnings.toString().contains("murmur.namespaces.default"), warnings::toString);
@@ -164,7 +164,7 @@ final class ClusterRulesTest {
 
     /// These group numbers identify the logs and rows on disk.
     @Test
-    void keepsTheRaftGroupsOfOtherNamespacesAndNeverUsesOnesAgain() throws BadSettings {
+    void keepsRaftGroupsOfOtherNamespacesAndNeverReusesGroupNumbers() throws BadSettings {
         Rules led = with("default", "protocol=raft");
         assertEquals(List.of(0, 1, 2, 3), groupRanges(rules, led));
         assertEquals(List.of(4, 1, 2, 3), groupRanges(led, led));
@@ -263,7 +263,7 @@ final class ClusterRulesTest {
     }
 
     @Test
-    void refusesWhatAConfigurationFileCouldNotSay() {
+    void rejectsSettingsThatAreInvalidInConfigurationFile() {
         assertRefused("KEY=VALUE", () -> with("all", "write-quorum"));
         assertRefused("the keys are", () -> with("all", "colour=red"));
         assertRefused("write-quorum", () -> with("all", "write-quorum=4"));

@@ -55,7 +55,7 @@ final class MissingVariablesTest {
                 "murmur.node.data = ${?X}/murmur | murmur.node.data is \"/murmur\"",
                 "murmur.node.data = null, murmur.node.data = ${?X} | murmur.node.data is not set",
             })
-    void refusesValueThatWouldOpenOrMoveTheNode(String more, String start) {
+    void rejectsMissingValueThatRemovesProtectionOrChangesDataDirectory(String more, String start) {
         List<String> found = problems(more);
         assertEquals(1, found.size(), found::toString);
         assertTrue(found.getFirst().startsWith(start), found::toString);
@@ -64,7 +64,7 @@ final class MissingVariablesTest {
 
     /// Operators use such lists to rotate passwords.
     @Test
-    void warnsOfPasswordThatIsMissingBesideAnother() throws Exception {
+    void warnsOfMissingPasswordInList() throws Exception {
         String users = "murmur.access.users.default.passwords = [one, ${?X}]";
         assertEquals(
                 List.of("murmur.access.users.default.passwords lacks an element" + SINCE),
@@ -79,7 +79,7 @@ final class MissingVariablesTest {
                 "murmur.tls.nodes = ${?X}",
                 "murmur.cluster.nodes = ${murmur.cluster.nodes} [${?X}]"
             })
-    void warnsOfProtectionThatIsOffAndOfNodesThatAreLeftOut(String more) throws Exception {
+    void warnsOfDisabledProtectionAndOmittedNodes(String more) throws Exception {
         List<String> warnings = load(more, Map.of()).warnings();
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.getFirst().endsWith(SINCE), warnings::toString);
@@ -93,12 +93,12 @@ final class MissingVariablesTest {
                 "murmur.tls.clients = off, murmur.tls.clients = ${?X}",
                 "murmur.access.users.default { password = a, password = ${?X} }"
             })
-    void acceptsDefaultsThatAreMeant(String more) throws Exception {
+    void acceptsIntendedDefaults(String more) throws Exception {
         assertEquals(List.of(), load(more, Map.of()).warnings());
     }
 
     @Test
-    void acceptsPasswordFromVariableOfItsOwn() throws Exception {
+    void acceptsPasswordFromDedicatedVariable() throws Exception {
         String user = "murmur.access.users.default.password = ${?X}";
         assertEquals(
                 1,

@@ -174,7 +174,7 @@ final class MistakesTest {
     }
 
     @Test
-    void refusesAConfigurationThatIsNoBlock() {
+    void rejectsConfigurationThatIsNotABlock() {
         BadSettings bad =
                 assertThrows(BadSettings.class, () -> NodeSettings.read(ConfigFactory.parseString("murmur = 3")));
         assertTrue(bad.getMessage().contains("murmur { ... }"), bad.getMessage());

@@ -54,7 +54,7 @@ final class NodeSettingsTest {
     }
 
     @Test
-    void addsTheOwnHostToTheBrowserHosts() throws Exception {
+    void addsOwnHostToBrowserHosts() throws Exception {
         NodeSettings settings = Configurations.read("murmur.http.browser-hosts = [db.example]");
         assertEquals(List.of("db.example", "10.0.0.2"), settings.http().browserHosts());
     }
@@ -199,7 +199,7 @@ final class NodeSettingsTest {
     }
 
     @Test
-    void limitsFollowWhatTheyAreLimitsOf() throws Exception {
+    void derivedLimitsFollowTheirBaseSettings() throws Exception {
         NodeSettings settings = Configurations.read("""
             murmur {
               storage.cache = 16 MiB

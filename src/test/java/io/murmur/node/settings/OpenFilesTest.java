@@ -16,7 +16,7 @@ class OpenFilesTest {
     private static final int IDLE = 40;
 
     @Test
-    void readsTheLimitInForce() {
+    void readsSoftLimit() {
         assertEquals(
                 300,
                 OpenFiles.parse(List.of(
@@ -30,7 +30,7 @@ class OpenFilesTest {
     }
 
     @Test
-    void keepsFilesForNodeItself() {
+    void reservesFilesForNodeItself() {
         for (long limit = OpenFiles.FREE_MIN; limit < 20_000; limit += 7) {
             OpenFiles shares = OpenFiles.of(limit, 3, REDIS, HTTP);
             long all = (long) shares.redisConnections() + shares.tables() + shares.channels();

@@ -231,7 +231,7 @@ final class SettingsFilesTest {
                 "murmur.log.level = ${LEVEL}     | 3: ${LEVEL} has no value; set this variable in the environment of"
                         + " the node, or correct its name",
             })
-    void saysWhichMistakeIsBehindASyntaxError(String line, String says) throws Exception {
+    void explainsCauseOfSyntaxError(String line, String says) throws Exception {
         String said = refusalOf(good(line));
         assertTrue(said.endsWith("good.conf: " + says), said);
     }
@@ -244,11 +244,11 @@ final class SettingsFilesTest {
     }
 
     @Test
-    void resolvesPathsAgainstFolderOfFile() throws Exception {
+    void resolvesPathsRelativeToConfigurationFile() throws Exception {
         NodeSettings settings = NodeSettings.load(good("murmur.node.data = data/n1"), Map.of());
         assertEquals(folder.resolve("data/n1"), settings.place().data());
         assertEquals(
-                Path.of("data/n1").toAbsolutePath(), settings.place().folder().former());
+                Path.of("data/n1").toAbsolutePath(), settings.place().dataLocation().former());
     }
 
     @Test
@@ -341,7 +341,7 @@ final class SettingsFilesTest {
     }
 
     @Test
-    void refusesFolder() {
+    void rejectsDirectory() {
         assertTrue(refusalOf(folder).contains(folder + " is a directory"), refusalOf(folder));
     }
 

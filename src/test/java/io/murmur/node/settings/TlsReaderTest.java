@@ -9,7 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.Problems;
-import io.murmur.node.configuration.Readings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.tls.TlsFiles;
 import io.murmur.tls.TlsMode;
 import io.murmur.tls.TlsSettings;
@@ -30,7 +30,7 @@ final class TlsReaderTest {
     private TlsSettings read(String tls) {
         Config reference = ConfigurationFile.reference();
         Config config = ConfigFactory.parseString("murmur.tls { " + tls + " }").withFallback(reference);
-        return TlsReader.read(Readings.of(config, reference, problems).at("murmur.tls"), FOLDER);
+        return TlsReader.read(ConfigReader.of(config, reference, problems).at("murmur.tls"), FOLDER);
     }
 
     @Test
@@ -40,7 +40,7 @@ final class TlsReaderTest {
     }
 
     @Test
-    void findsFilesFromFolderOfConfiguration() {
+    void resolvesFilesRelativeToConfiguration() {
         TlsFiles files =
                 new TlsFiles(Path.of("/etc/murmur/tls/n0.pem"), Path.of("/run/n0-key.pem"), Path.of("/etc/ca.pem"));
         assertEquals(
@@ -63,7 +63,7 @@ final class TlsReaderTest {
                 "certificate = c.pem, key = k.pem, authorities = a.pem, client-certificates = required"
                         + " | murmur.tls.client-certificates is \"required\"",
             })
-    void namesKeyThatIsWrong(String tls, String start) {
+    void errorNamesInvalidKey(String tls, String start) {
         read(tls);
         List<String> found =
                 assertThrows(BadSettings.class, problems::throwIfAny).problems();

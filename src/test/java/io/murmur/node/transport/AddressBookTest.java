@@ -50,21 +50,21 @@ final class AddressBookTest {
         AddressBook book = new AddressBook(
                 new ClusterSettings(terms, addresses),
                 addresses.getFirst(),
-                new PeerAddresses(addresses, Network.OF_SYSTEM, _ -> {}),
+                new PeerAddresses(addresses, Network.SYSTEM, _ -> {}),
                 null);
         book.follow(formed);
         return book;
     }
 
     @Test
-    void aNodeAtItsOwnAddressFindsAllMembersWhateverItsFileSays() {
+    void nodeAtOriginalAddressFindsAllMembersRegardlessOfConfiguration() {
         assertEquals(PRODUCTION, started(GROWN, "n1=prod1:1").current().targets());
         assertEquals(
                 PRODUCTION, started(GROWN, "n1=prod1:1", "n2=stale:1").current().targets());
     }
 
     @Test
-    void aCopyAtAnotherAddressKnowsOnlyWhatItsFileNames() {
+    void copyAtAnotherAddressUsesOnlyConfiguredAddresses() {
         AddressBook book = started(GROWN, "n1=trial1:1", "n2=trial2:1");
         assertEquals(Map.of("n1", "trial1:1", "n2", "trial2:1"), book.current().targets());
         book.follow(Orders.renew(GROWN, new Viewpoint(_ -> true, _ -> false, Map.of(), 0)));
@@ -72,14 +72,14 @@ final class AddressBookTest {
     }
 
     @Test
-    void aMovedNodeAnswersMembersThatContactIt() {
+    void movedNodeRepliesToMembersThatContactIt() {
         AddressBook book = started(GROWN, "n1=new1:1");
         book.heardFrom(N2, "prod2:1", 0);
         assertEquals(Map.of("n1", "new1:1", "n2", "prod2:1"), book.current().targets());
     }
 
     @Test
-    void theEpochOfARecoveryLeadsNoLaterStartToTheOriginalCluster() {
+    void restartAfterRecoveryDoesNotContactOriginalCluster() {
         AddressBook book = started(GROWN, "n1=trial1:1", "n2=trial2:1");
         assertTrue(book.isRelocated());
         AddressBook later = started(book.recordedIn(GROWN), "n1=trial1:1");
@@ -88,7 +88,7 @@ final class AddressBookTest {
     }
 
     @Test
-    void aMemberIsFollowedToTheAddressInTheFileOnceItIsSilentAtTheAgreedOne() {
+    void switchesToConfiguredAddressOnceAgreedAddressIsSilent() {
         AddressBook book = started(GROWN, "n1=prod1:1", "n2=new2:1");
         book.heardFrom(N2, "prod2:1", 0);
         book.heardFrom(N2, "new2:1", 1);
@@ -98,7 +98,7 @@ final class AddressBookTest {
     }
 
     @Test
-    void aMemberIsNotFollowedToAnAddressThatNobodyHasConfigured() {
+    void doesNotSwitchToUnconfiguredAddress() {
         AddressBook book = started(GROWN, "n1=prod1:1");
         book.heardFrom(N2, "trial2:1", 0);
         assertEquals(PRODUCTION, book.current().targets());

@@ -65,19 +65,19 @@ final class FrameGreeterTest {
 
     /// Pekko remoting would deliver the heartbeat only if the other node could reach this node by its name.
     @Test
-    void sendsHeartbeatsToTheCommonPortOfLinks() throws Exception {
+    void sendsHeartbeatsToCommonLinkPort() throws Exception {
         LocalIdentity localIdentity = new LocalIdentity(new Peer(new NodeId(1), 1, 1), NodeClock.SYSTEM);
         FrameGreeter greeter = new FrameGreeter(
                 kit.system(),
                 localIdentity,
                 FrameLimits.DEFAULT,
                 new FrameStatistics(),
-                new PeerAddresses(List.of(), Network.OF_SYSTEM, Runnable::run));
+                new PeerAddresses(List.of(), Network.SYSTEM, Runnable::run));
         BlockingQueue<Frame> taken = new LinkedBlockingQueue<>();
         FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, LARGE.length(), null);
         try (FrameLinks here = FrameLinks.listen(HOST, 0, rules, () -> _ -> {});
                 FrameLinks there = FrameLinks.listen(HOST, 0, rules, () -> taken::add)) {
-            greeter.use(here, HOST, here.port(), there.port());
+            greeter.useLinks(here, HOST, here.port(), there.port());
             remoting.awaitAssert(PATIENCE, () -> {
                 greeter.greet(HOST + ":7355", heartbeat());
                 return assertInstanceOf(Frame.class, taken.poll());
@@ -88,7 +88,7 @@ final class FrameGreeterTest {
     /// Release `b0c0f80f` has feature level 3, and a new cluster has level 0.
     @ParameterizedTest
     @CsvSource({"3, false, false", "3, true, true", "0, false, true", "6, false, true"})
-    void keepsThePortOfAPossibleCopyFromEarlierReleases(
+    void unconfirmedNodeDoesNotAnnouncePortToEarlierReleases(
             int level, boolean isConfirmed, boolean isAnnounced, @TempDir Path folder) throws Exception {
         FrameStatistics statistics = new FrameStatistics();
         FrameGreeter greeter = new FrameGreeter(
@@ -96,12 +96,12 @@ final class FrameGreeterTest {
                 new LocalIdentity(new Peer(new NodeId(1), 1, 1), NodeClock.SYSTEM),
                 FrameLimits.DEFAULT,
                 statistics,
-                new PeerAddresses(List.of(), Network.OF_SYSTEM, Runnable::run));
-        greeter.tell(trackerAt(level, folder));
+                new PeerAddresses(List.of(), Network.SYSTEM, Runnable::run));
+        greeter.attachFeatureLevel(trackerAt(level, folder));
         greeter.setConfirmed(isConfirmed);
         try (FrameLinks links =
                 FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, LARGE.length(), null), () -> _ -> {})) {
-            greeter.use(links, null, links.port(), 0);
+            greeter.useLinks(links, null, links.port(), 0);
 
             greeter.greet(HOST + ":7355", heartbeat());
 
@@ -111,7 +111,7 @@ final class FrameGreeterTest {
 
     private static FeatureTracker trackerAt(int level, Path folder) throws IOException {
         DurableFile file = new DurableFile(folder.resolve("features"));
-        file.write(FeatureTracker.FORM.encode().apply(new FeatureTracker.Kept(level, false)));
+        file.write(FeatureTracker.FORM.encode().apply(new FeatureTracker.StoredState(level, false)));
         FormedCluster formed = FormedCluster.first(
                 new ClusterId(1, 2),
                 new ClusterTerms(List.of("here", "there"), List.of(), 1, 4, "w=1"),
@@ -142,11 +142,11 @@ final class FrameGreeterTest {
                 localIdentity,
                 FrameLimits.DEFAULT,
                 statistics,
-                new PeerAddresses(List.of(), Network.OF_SYSTEM, Runnable::run));
+                new PeerAddresses(List.of(), Network.SYSTEM, Runnable::run));
         try (FrameLinks links =
                         FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, LARGE.length(), null), () -> _ -> {});
                 ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            greeter.use(links, null, links.port(), 0);
+            greeter.useLinks(links, null, links.port(), 0);
             String node = HOST + ":" + deaf.getLocalPort();
             Consumer<Frame> mailbox = greeter.mailboxAt(node);
             mailbox.accept(LARGE);

@@ -146,7 +146,7 @@ final class NodeTlsPathTest {
     }
 
     @Test
-    void switchesNodeByNode() throws Exception {
+    void enablesTlsNodeByNode() throws Exception {
         startAll("off", "optional", "optional");
         assertServes(0, "plain");
         assertServes(1, "either way");
@@ -157,7 +157,7 @@ final class NodeTlsPathTest {
     }
 
     @Test
-    void keepsOutWhoeverIsNoNodeOfTheCluster() throws Exception {
+    void rejectsPeersThatAreNotClusterNodes() throws Exception {
         startAll("required", "required", "required");
         assertServes(0, "first");
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));

@@ -46,22 +46,22 @@ final class PeerAddressesTest {
     }
 
     @Test
-    void usesAddressThatNodeGivesItself() {
+    void usesAddressThatNodeAdvertises() {
         PeerAddresses peers = with("db1");
         assertEquals("db1:7355", peers.of("db1:7355"));
         for (String itself : List.of("DB1:7355", "db1.:7355", "db1.example.org:7355")) {
-            peers.callsItself("n1", itself);
+            peers.addressReported("n1", itself);
             assertEquals(itself, peers.of("db1:7355"));
             assertEquals(List.of(itself), peers.forGreeting("db1:7355"));
         }
-        peers.isAtHost("n1", "Db1");
+        peers.hostReported("n1", "Db1");
         assertEquals("Db1:7355", peers.of("db1:7355"));
-        assertNull(peers.complaintAbout("n1"));
+        assertNull(peers.mismatchOf("n1"));
     }
 
     /// Otherwise two nodes that spell each other's names differently would never connect.
     @Test
-    void triesAllNamesOfNodeNeverHeardFrom() {
+    void triesAllNamesOfNodeBeforeFirstContact() {
         for (String host : List.of("db1", "DB1", "db1.example.org", "10.0.0.1")) {
             PeerAddresses peers = with(host);
             Set<String> tried = new TreeSet<>();
@@ -74,7 +74,7 @@ final class PeerAddressesTest {
     }
 
     @Test
-    void answersAtAddressThatSenderGives() {
+    void repliesToAddressThatSenderAdvertises() {
         PeerAddresses peers = with("db1");
         for (int greeting = 0; greeting < 8; greeting++) {
             assertEquals(List.of("DB9:7355"), peers.forGreeting("DB9:7355"));
@@ -85,19 +85,19 @@ final class PeerAddressesTest {
     void reportsNodeWithOtherAddress() {
         PeerAddresses peers = with("db1");
         for (String itself : List.of("db2:7355", "db1.example.org:7356")) {
-            peers.callsItself("n1", itself);
+            peers.addressReported("n1", itself);
             assertEquals("db1:7355", peers.of("db1:7355"));
-            String said = String.valueOf(peers.complaintAbout("n1"));
+            String said = String.valueOf(peers.mismatchOf("n1"));
             assertTrue(said.contains("reports the address " + itself) && said.contains("n1=db1:7355"), said);
         }
-        peers.callsItself("n1", "db1:7355");
-        assertNull(peers.complaintAbout("n1"));
+        peers.addressReported("n1", "db1:7355");
+        assertNull(peers.mismatchOf("n1"));
     }
 
     @Test
     void ignoresUnknownNodes() {
         PeerAddresses peers = with("db1");
-        peers.callsItself("n7", "db7:7355");
-        assertNull(peers.complaintAbout("n7"));
+        peers.addressReported("n7", "db7:7355");
+        assertNull(peers.mismatchOf("n7"));
     }
 }

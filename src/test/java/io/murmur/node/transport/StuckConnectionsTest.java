@@ -38,8 +38,8 @@ final class StuckConnectionsTest {
                 Socket stuck = new Socket(loopback, silent.getLocalPort());
                 Socket well = new Socket(loopback, other.getLocalPort());
                 Socket answering = other.accept()) {
-            assertEquals(0, StuckConnections.end(Set.of(silent.getLocalPort()), 1), "nothing was sent again");
-            assertEquals(1, StuckConnections.end(Set.of(silent.getLocalPort()), 0));
+            assertEquals(0, StuckConnections.closeStuck(Set.of(silent.getLocalPort()), 1), "nothing was sent again");
+            assertEquals(1, StuckConnections.closeStuck(Set.of(silent.getLocalPort()), 0));
             assertEquals(-1, stuck.getInputStream().read());
             answering.getOutputStream().write(7);
             assertEquals(7, well.getInputStream().read());

@@ -53,12 +53,12 @@ final class CertificateWatchTest {
     /// Checks the certificate files and returns the log output.
     private String look(CertificateWatch watch, Instant now) {
         log.list.clear();
-        watch.look(now);
+        watch.checkFiles(now);
         return String.join("\n", log.list.stream().map(ILoggingEvent::toString).toList());
     }
 
     @Test
-    void saysOnceADayThatACertificateExpires() throws IOException {
+    void warnsOnceADayOfExpiringCertificate() throws IOException {
         Instant now = Instant.now();
         Certificates certificates = Certificates.ofNode(authority.issue("n1", "localhost"), OwnCertificate.Check.NONE);
         CertificateWatch watch = new CertificateWatch(certificates, Duration.ofDays(30), now);
@@ -91,7 +91,7 @@ final class CertificateWatchTest {
     }
 
     @Test
-    void refusesNewNodesThatOthersWouldRefuse() throws Exception {
+    void refusesToStartNewNodeWithInvalidCertificate() throws Exception {
         assertRefused(authority.issue("wrong", "10.0.0.2"), "is for 10.0.0.2, not for 10.0.0.1");
         assertRefused(authority.expired("old", "10.0.0.1"), "expired at ");
         CertificateWatch.requireForStart(settings(authority.issue("n1", "10.0.0.1")), true);
@@ -107,7 +107,7 @@ final class CertificateWatchTest {
     }
 
     @Test
-    void startsWhereOnlyOthersKnowTheAuthority() throws Exception {
+    void startsEvenIfOwnAuthorityIsNotTrustedLocally() throws Exception {
         TlsFiles own = authority.issue("n1", "10.0.0.1");
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         Path others = new TestCertificates(elsewhere).authorities();

@@ -13,22 +13,22 @@ final class ClockWatchTest {
     private final ClockWatch watch = new ClockWatch();
 
     @Test
-    void showsTheJumpWhileTheTimeIsAheadAndTheWritesAfterwards() {
-        watch.look(0, START, START);
-        watch.look(SECOND, START + 1_000 + DAY, START + DAY);
+    void reportsClockJumpAndThenWritesWithFutureTimestamps() {
+        watch.check(0, START, START);
+        watch.check(SECOND, START + 1_000 + DAY, START + DAY);
         assertEquals(86_400, watch.jumpedSeconds());
         assertEquals(0, watch.writtenAheadSeconds());
-        watch.look(2 * SECOND, START + 2_000, START + DAY);
+        watch.check(2 * SECOND, START + 2_000, START + DAY);
         assertEquals(0, watch.jumpedSeconds());
         assertEquals(86_398, watch.writtenAheadSeconds());
-        watch.look(86_401 * SECOND, START + DAY + 1_000, START + DAY);
+        watch.check(86_401 * SECOND, START + DAY + 1_000, START + DAY);
         assertEquals(0, watch.writtenAheadSeconds());
     }
 
     @Test
     void ignoresSmallCorrections() {
-        watch.look(0, START, START);
-        watch.look(SECOND, START - 2_000, START);
+        watch.check(0, START, START);
+        watch.check(SECOND, START - 2_000, START);
         assertEquals(0, watch.jumpedSeconds());
         assertEquals(0, watch.writtenAheadSeconds());
     }

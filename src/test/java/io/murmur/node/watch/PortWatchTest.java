@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class PortWatchTest {
 
     @Test
-    void noticesThatAListenerHasEnded() throws Exception {
+    void detectsThatListenerHasClosed() throws Exception {
         String host = InetAddress.getLoopbackAddress().getHostAddress();
         int port;
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName(host))) {

@@ -17,16 +17,16 @@ class ReadinessGateTest {
     private static final List<InetSocketAddress> ONE = List.of(InetSocketAddress.createUnresolved("127.0.0.1", 1));
 
     @Test
-    void waitsLongestForMembersThatRunWhereTooFewAreInTouch() {
-        assertEquals(0, USUAL.millisMax(new ReadinessGate.Sight(List.of(), true), false));
-        assertEquals(2_000, USUAL.millisMax(new ReadinessGate.Sight(ONE, true), false));
-        assertEquals(9_000, USUAL.millisMax(new ReadinessGate.Sight(ONE, true), true));
-        assertEquals(9_000, USUAL.millisMax(new ReadinessGate.Sight(ONE, false), false), "a node that starts alone");
-        assertEquals(60_000, USUAL.millisMax(new ReadinessGate.Sight(ONE, false), true));
+    void waitsLongestForRunningMembersWhenTooFewAreReachable() {
+        assertEquals(0, USUAL.millisMax(new ReadinessGate.View(List.of(), true), false));
+        assertEquals(2_000, USUAL.millisMax(new ReadinessGate.View(ONE, true), false));
+        assertEquals(9_000, USUAL.millisMax(new ReadinessGate.View(ONE, true), true));
+        assertEquals(9_000, USUAL.millisMax(new ReadinessGate.View(ONE, false), false), "a node that starts alone");
+        assertEquals(60_000, USUAL.millisMax(new ReadinessGate.View(ONE, false), true));
     }
 
     @Test
-    void namesMembersItWaitsFor() throws Exception {
+    void reportsMembersItWaitsFor() throws Exception {
         try (ServerSocket member = new ServerSocket(0, 50, java.net.InetAddress.getLoopbackAddress())) {
             var address = InetSocketAddress.createUnresolved("127.0.0.1", member.getLocalPort());
             List<InetSocketAddress> told = new CopyOnWriteArrayList<>();
@@ -35,7 +35,7 @@ class ReadinessGateTest {
                     .await(
                             () -> {
                                 looks.add(looks.size());
-                                return new ReadinessGate.Sight(told.isEmpty() ? List.of(address) : List.of(), false);
+                                return new ReadinessGate.View(told.isEmpty() ? List.of(address) : List.of(), false);
                             },
                             told::addAll);
             assertEquals(address, told.getFirst());

@@ -36,7 +36,7 @@ final class ShardWatchTest implements ShardWatch.Bypass {
     }
 
     @Test
-    void bypassesAThreadThatComputes() {
+    void bypassesBusyThread() {
         try (ShardWatch watch = new ShardWatch(loop, () -> false, 3_600_000, this)) {
             loop.execute(() -> {
                 while (!released.isDone()) {
@@ -51,7 +51,7 @@ final class ShardWatchTest implements ShardWatch.Bypass {
     }
 
     @Test
-    void reportsAThreadThatHangsUntilItGoesOn() {
+    void reportsHungThreadUntilItResumes() {
         try (ShardWatch watch = new ShardWatch(loop, () -> false, 300, this)) {
             loop.execute(released::join);
             await(() -> watch.stuck() != null);

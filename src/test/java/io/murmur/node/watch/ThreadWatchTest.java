@@ -23,7 +23,7 @@ final class ThreadWatchTest {
         return IntStream.range(0, times)
                 .mapToObj(_ -> {
                     before.run();
-                    return watch.look(++nanos);
+                    return watch.check(++nanos);
                 })
                 .toList();
     }
@@ -35,7 +35,7 @@ final class ThreadWatchTest {
     }
 
     @Test
-    void threadThatComputesIsOccupiedUntilTheLimit() {
+    void busyThreadIsOccupiedUntilTheLimit() {
         assertEquals(List.of(FREE, BLOCKED, OCCUPIED, OCCUPIED, STUCK), look(5, () -> cpuNanos++));
         assertEquals(List.of(FREE), look(1, this::runTasks));
     }
@@ -47,7 +47,7 @@ final class ThreadWatchTest {
     }
 
     @Test
-    void threadThatTakesTasksIsStuckIfItsWorkStandsStill() {
+    void threadThatRunsTasksIsStuckIfItMakesNoProgress() {
         isWaiting = true;
         assertEquals(List.of(FREE, BLOCKED, BLOCKED, BLOCKED, STUCK), look(5, this::runTasks));
         isWaiting = false;

@@ -38,7 +38,7 @@ final class ArchitectureTest {
 
     @ParameterizedTest
     @MethodSource("io.murmur.rules.architecture.Rule#all")
-    void programObeys(Rule rule) {
+    void programObeysRule(Rule rule) {
         rule.under(ROOT).check(program);
     }
 

@@ -1,6 +1,6 @@
 package io.murmur.rules.architecture;
 
-import static io.murmur.rules.architecture.Judgement.classesShould;
+import static io.murmur.rules.architecture.ViolationCondition.classesShould;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;

@@ -1,7 +1,7 @@
 package io.murmur.rules.architecture;
 
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static io.murmur.rules.architecture.Judgement.classesShould;
+import static io.murmur.rules.architecture.ViolationCondition.classesShould;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;

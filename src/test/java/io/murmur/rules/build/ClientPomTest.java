@@ -30,7 +30,7 @@ final class ClientPomTest {
     }
 
     @Test
-    void repeatsPinnedVersionsUnchanged() throws Exception {
+    void pinnedVersionsMatchServer() throws Exception {
         for (Node property : all("properties/*[contains(name(), '.version')]")) {
             String pinned = xpath.evaluate("properties/" + property.getNodeName(), server);
             if (!pinned.isEmpty()) {
@@ -53,7 +53,7 @@ final class ClientPomTest {
 
     /// Netty 4.2 on the class path would break a program that uses Netty 4.1.
     @Test
-    void passesNoNettyOnToPrograms() throws Exception {
+    void nettyIsNotATransitiveDependency() throws Exception {
         for (Node netty : all("dependencies/dependency[groupId = 'io.netty']")) {
             assertEquals("true", xpath.evaluate("optional", netty), xpath.evaluate("artifactId", netty));
         }

@@ -34,7 +34,7 @@ final class ReferenceConfTest {
     }
 
     @Test
-    void profilesOnlyOverride() throws IOException {
+    void profilesOverrideOnlyExistingKeys() throws IOException {
         assumeTrue(REFERENCE_FILE.exists(), "there is no reference.conf to override yet");
         for (Path profile : profiles()) {
             assertEquals(List.of(), unknown(parse(profile.toFile())), profile::toString);

@@ -45,7 +45,7 @@ final class MessagesPageTest {
     }
 
     @Test
-    void quotesWhatTheProgramPrints() throws IOException {
+    void pageMatchesProgramMessages() throws IOException {
         List<String> quoted = quotedIn(Files.readString(PAGE));
         PrintedMessages program = new PrintedMessages(SourceTrees.ofRepository());
         assertTrue(quoted.size() > 50, quoted::toString);
@@ -54,7 +54,7 @@ final class MessagesPageTest {
     }
 
     @Test
-    void noticesWhatDiffers() {
+    void detectsMismatches() {
         PrintedMessages program = new PrintedMessages(List.of(SourceTrees.of("src/main/java/A.java", """
             class A {
                 void a(int b) {

@@ -48,7 +48,7 @@ final class OutputSamplesTest {
     }
 
     @Test
-    void showWhatTheProgramPrintsToday() throws IOException {
+    void samplesMatchProgramOutput() throws IOException {
         PrintedMessages program = new PrintedMessages(SourceTrees.ofRepository());
         for (String name : List.of("operations", "recovery", "databases")) {
             String page = Files.readString(Path.of("src/docs/" + name + ".md"));
@@ -58,7 +58,7 @@ final class OutputSamplesTest {
     }
 
     @Test
-    void noticesWhatDiffers() {
+    void detectsMismatches() {
         PrintedMessages program = new PrintedMessages(List.of(SourceTrees.of("src/main/java/A.java", """
             class A {
                 List<String> head = List.of("node", "disk free", "state");

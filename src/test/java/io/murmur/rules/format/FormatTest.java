@@ -134,7 +134,7 @@ final class FormatTest {
     }
 
     @Test
-    void namesTheShorterLimitOfAnIndentedSecondLine() {
+    void reportsShorterLimitForIndentedContinuationLine() {
         String comment = "    /// First line.\n    /// " + "word ".repeat(21) + "last\n";
 
         FormatterException refused = assertThrows(

@@ -71,7 +71,7 @@ final class LauncherTest {
     }
 
     @Test
-    void usesOnlyTheFirstCompilerForShortCommands() throws Exception {
+    void usesOnlyC1ForShortCommands() throws Exception {
         file(home.resolve("target/murmur.jar"), Instant.now());
         assertFalse(run(home.resolve("bin/murmur"), "node").output.contains("CompilationMode"));
         assertFalse(run(home.resolve("bin/murmur"), "backup").output.contains("CompilationMode"));
@@ -124,7 +124,7 @@ final class LauncherTest {
     }
 
     @Test
-    void findsItsFolderThroughSymbolicLinks() throws Exception {
+    void findsItsDirectoryThroughSymbolicLinks() throws Exception {
         file(home.resolve("target/murmur.jar"), Instant.now());
         Path first = Files.createSymbolicLink(temporary.resolve("first"), Path.of("a home/bin/murmur"));
         Path second = Files.createSymbolicLink(temporary.resolve("tools/second"), first);
@@ -172,7 +172,7 @@ final class LauncherTest {
 
     /// Running nodes have the old cache mapped, and crash when that file becomes shorter.
     @Test
-    void leavesOldAotCacheToRunningNodes() throws Exception {
+    void doesNotOverwriteAotCacheOfRunningNodes() throws Exception {
         file(home.resolve("lib/murmur.jar"), OLD);
         Path cache = home.resolve("lib/murmur.aot");
         file(cache, OLD);

@@ -51,7 +51,7 @@ final class BrowserGuardTest {
     }
 
     @Test
-    void browsersReadAnOpenNodeOnlyUnderKnownNames() throws IOException {
+    void browsersReadUnprotectedNodeOnlyUnderKnownHostNames() throws IOException {
         try (var _ = start()) {
             for (String path : List.of("/", "/status", "/metrics", "/commands", "/explain?key=a")) {
                 assertRefused(SETTING, send("GET " + path, FOREIGN, BROWSER));
@@ -70,7 +70,7 @@ final class BrowserGuardTest {
     }
 
     @Test
-    void programsUseAnyName() throws IOException {
+    void programsMayUseAnyHostName() throws IOException {
         try (var _ = start()) {
             for (String agent : List.of(
                     "curl/8.5.0",
@@ -104,7 +104,7 @@ final class BrowserGuardTest {
     }
 
     @Test
-    void passwordAllowsAnyNameButNoForeignChange() throws IOException {
+    void passwordAllowsAnyHostNameButNoCrossSitePost() throws IOException {
         String login = "Authorization: Basic "
                 + Base64.getEncoder().encodeToString("default:secret".getBytes(StandardCharsets.UTF_8));
         try (var _ = start("on", ">secret", "allkeys", "+@all")) {

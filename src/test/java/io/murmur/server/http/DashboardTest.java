@@ -64,7 +64,7 @@ final class DashboardTest {
         for (int node = 0; node < FakeNodeView.NAMES.size(); node++) {
             view.hear(
                     node,
-                    new NodeStatus.Heard(1, 1_234, 0, 5L << 30, 7, 1, "", Map.of("a", 0.011, "b", 0.049, "c", 0.073)));
+                    new NodeStatus.GossipReport(1, 1_234, 0, 5L << 30, 7, 1, "", Map.of("a", 0.011, "b", 0.049, "c", 0.073)));
             view.see(node, true, 90_000, "up", "127.0.0.1:1");
         }
     }
@@ -87,7 +87,7 @@ final class DashboardTest {
     }
 
     @Test
-    void saysWhatItCannotSeeDuringAPartitionAndAfterItsNodeHasStopped() throws Exception {
+    void reportsMissingDataDuringPartitionAndAfterNodeStops() throws Exception {
         HttpServer server = open("");
         browser().awaitText("Healthy: the cluster can lose one node.", "3 of 3", "49.0 ms", "1,234");
         assertEquals(
@@ -104,7 +104,7 @@ final class DashboardTest {
     }
 
     @Test
-    void splitsTheDelayOfEachNamespace() throws Exception {
+    void showsLatencyBreakdownPerNamespace() throws Exception {
         view.have(new Activity(
                 2, List.of(new Activity.Load("orders", true, 1_500, 0, DELAY, 0.750)), List.of(), List.of()));
         open("#namespaces");

@@ -53,7 +53,7 @@ final class ExplainPageTest {
     private static final StoredObject FIRST = object(WRITTEN);
     private static final StoredObject BOTH = object(WRITTEN, LATER);
 
-    private static final Provenance ARRIVAL = new Provenance(Provenance.Way.SENT, 1_234);
+    private static final Provenance ARRIVAL = new Provenance(Provenance.Source.SENT, 1_234);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final FakeNodeView view = new FakeNodeView(0);
@@ -105,7 +105,7 @@ final class ExplainPageTest {
     }
 
     @Test
-    void showsRowsOfKeyThatHasLeader() throws Exception {
+    void showsRowsOfRaftKey() throws Exception {
         view.know(FakeNodeView.ledKey(Key.of("orders:7"), State.SILENT));
         HttpResponse<String> response = get("?key=orders%3A7");
         Explanation explained = StatusJson.readExplanation(response.body().getBytes(StandardCharsets.UTF_8));
@@ -113,7 +113,7 @@ final class ExplainPageTest {
         assertEquals("string", explained.type());
         assertEquals(List.of("c"), explained.silent());
         assertEquals(
-                new Explanation.Led(
+                new Explanation.ConsensusDetails(
                         "a",
                         true,
                         List.of(new Explanation.Row("a", 12, null, "v"), new Explanation.Row("b", 12, null, "v"))),
@@ -166,7 +166,7 @@ final class ExplainPageTest {
     }
 
     @Test
-    void saysWhetherHyperLogLogAdditionIsMerged() throws Exception {
+    void reportsWhetherHyperLogLogAdditionIsMerged() throws Exception {
         assertEquals(List.of("shown", "hidden: the value is no HyperLogLog"), fatesWithHyperLogLogAddition(WRITTEN));
         assertEquals("it is the only version", explained().why());
         Value empty = Value.ofOwned(RedisForm.write(HyperLogLog.EMPTY));
@@ -286,7 +286,7 @@ final class ExplainPageTest {
     }
 
     @Test
-    void namesReplicasThatDidNotAnswer() throws Exception {
+    void listsReplicasThatDidNotReply() throws Exception {
         view.know(new KeyReport(
                 KEY,
                 3,

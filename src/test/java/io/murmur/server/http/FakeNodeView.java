@@ -52,7 +52,7 @@ public final class FakeNodeView implements NodeView {
     private final FakeTransactions transactions = new FakeTransactions();
     private final Map<String, Member> members = new TreeMap<>();
     private final Set<Integer> lost = new TreeSet<>();
-    private final Map<Integer, NodeStatus.Heard> heard = new TreeMap<>();
+    private final Map<Integer, NodeStatus.GossipReport> heard = new TreeMap<>();
     private final Map<Long, Integer> requests = new ConcurrentHashMap<>();
     private volatile @Nullable String stuck;
     private volatile int requestsNeeded;
@@ -62,7 +62,7 @@ public final class FakeNodeView implements NodeView {
     private volatile NodeStatus.Clock clock = new NodeStatus.Clock(0.002, 0.5, null);
 
     private volatile @Nullable AuditReport audited;
-    private volatile List<LedPartition> led = List.of();
+    private volatile List<ConsensusPartition> led = List.of();
     private volatile @Nullable KeyReport known;
     private volatile @Nullable ShownKey shown;
     private volatile NodeStatus.Integrity integrity = new NodeStatus.Integrity(0.5, 0, 3_600, 0);
@@ -120,7 +120,7 @@ public final class FakeNodeView implements NodeView {
     }
 
     /// Sets the latest report of a member, or of this node itself. It takes effect with the next call of [#see].
-    public void hear(int node, NodeStatus.Heard said) {
+    public void hear(int node, NodeStatus.GossipReport said) {
         heard.put(node, said);
     }
 
@@ -153,14 +153,14 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public OutageHistory cuts() {
+    public OutageHistory outages() {
         return cuts;
     }
 
     @Override
-    public CompletionStage<List<SeenCut>> cutsWithFates() {
+    public CompletionStage<List<OutageWithConflicts>> outagesWithConflicts() {
         return CompletableFuture.completedFuture(cuts.newestFirst().stream()
-                .map(outage -> new SeenCut(
+                .map(outage -> new OutageWithConflicts(
                         outage, outage.conflicts().stream().map(_ -> fate).toList()))
                 .toList());
     }
@@ -205,8 +205,8 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public NodeStatus.@Nullable Led led() {
-        return fetching == 0 ? null : new NodeStatus.Led(16, fetching, Map.of("orders", 1, "carts", 5), null);
+    public NodeStatus.@Nullable ConsensusPartitions consensusPartitions() {
+        return fetching == 0 ? null : new NodeStatus.ConsensusPartitions(16, fetching, Map.of("orders", 1, "carts", 5), null);
     }
 
     /// Sets the number of partitions whose rows this node still has to fetch.
@@ -234,7 +234,7 @@ public final class FakeNodeView implements NodeView {
     }
 
     /// Returns the comparison of a `raft` partition. If `differs` is true, the last node lacks one key.
-    public static LedPartition ledPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
+    public static ConsensusPartition ledPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
         TreeMap<NodeId, ComparedReplicas.Replica> replicas = new TreeMap<>();
         TreeMap<NodeId, HeldRow> held = new TreeMap<>();
         for (int node = 0; node < NAMES.size(); node++) {
@@ -242,7 +242,7 @@ public final class FakeNodeView implements NodeView {
             replicas.put(id(node), new ComparedReplicas.Replica(isLast ? ofLast : ComparedReplicas.State.COMPARED, 57));
             held.put(id(node), new HeldRow(isLast ? 0 : 12, 5, "string", 1, Value.of("v"), Long.MAX_VALUE));
         }
-        return new LedPartition(
+        return new ConsensusPartition(
                 ORDERS,
                 home,
                 new ComparedReplicas(
@@ -254,8 +254,8 @@ public final class FakeNodeView implements NodeView {
     }
 
     /// Returns the same comparison as [#ledPartition], but for the `paxos` namespace `locks`.
-    public static LedPartition paxosPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
-        return new LedPartition(LOCKS, home, ledPartition(home, differs, ofLast).found());
+    public static ConsensusPartition paxosPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
+        return new ConsensusPartition(LOCKS, home, ledPartition(home, differs, ofLast).found());
     }
 
     /// Returns the report for a `paxos` key. The first replicas reply, and the others do not.
@@ -277,7 +277,7 @@ public final class FakeNodeView implements NodeView {
 
     /// Returns the report for a `raft` key. The first node is the leader, and the last node lacks the key.
     public static ShownKey ledKey(Key key, ComparedReplicas.State ofLast) {
-        LedPartition partition = ledPartition(3, true, ofLast);
+        ConsensusPartition partition = ledPartition(3, true, ofLast);
         return new ShownKey(
                 key,
                 new GroupId(1),
@@ -288,16 +288,16 @@ public final class FakeNodeView implements NodeView {
     }
 
     /// Sets the results that verifications report for `raft` partitions.
-    public void compare(LedPartition... found) {
+    public void compare(ConsensusPartition... found) {
         led = List.of(found);
     }
 
     @Override
-    public CompletionStage<Audited> verify(List<Integer> partitions, boolean reads, long ticket) {
+    public CompletionStage<AuditResult> verify(List<Integer> partitions, boolean reads, long ticket) {
         AuditReport report = audited;
         return report == null
                 ? CompletableFuture.failedFuture(new AuditRefused("it has too much to do"))
-                : CompletableFuture.completedFuture(new Audited(report, ledSoFar(ticket), 1.5, 0.25));
+                : CompletableFuture.completedFuture(new AuditResult(report, ledSoFar(ticket), 1.5, 0.25));
     }
 
     /// Sets how many requests with the same ticket a comparison of `raft` rows needs before it finishes.
@@ -305,14 +305,14 @@ public final class FakeNodeView implements NodeView {
         requestsNeeded = count;
     }
 
-    private List<LedPartition> ledSoFar(long ticket) {
+    private List<ConsensusPartition> ledSoFar(long ticket) {
         int count = requests.merge(ticket, 1, Integer::sum);
         return count >= requestsNeeded
                 ? led
                 : led.stream()
-                        .map(one -> new LedPartition(
+                        .map(one -> new ConsensusPartition(
                                 one.namespace(),
-                                one.home(),
+                                one.partition(),
                                 new ComparedReplicas(new GroupId(1), one.found().replicas(), count, List.of(), false)))
                         .toList();
     }
@@ -323,14 +323,14 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public CompletionStage<Explained> explain(Key key, boolean isLocal) {
+    public CompletionStage<KeyState> explain(Key key, boolean isLocal) {
         if (!Objects.requireNonNull(agreement()).namespaces().of(key).isLeaderless()) {
-            return CompletableFuture.completedFuture(new LedKey(3, Objects.requireNonNull(shown)));
+            return CompletableFuture.completedFuture(new ConsensusKey(3, Objects.requireNonNull(shown)));
         }
         KeyReport report = known;
         return report == null
                 ? CompletableFuture.failedFuture(new AuditRefused("it has too much to do"))
-                : CompletableFuture.completedFuture(new MergedKey(report));
+                : CompletableFuture.completedFuture(new LeaderlessKey(report));
     }
 
     /// Creates the namespaces `orders` and `locks`, and sets the report that the replicas return for every key in
@@ -345,7 +345,7 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public @Nullable String stuck() {
+    public @Nullable String stuckReason() {
         return stuck;
     }
 

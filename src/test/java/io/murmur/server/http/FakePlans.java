@@ -63,7 +63,7 @@ public final class FakePlans implements PlanService {
     }
 
     @Override
-    public CompletionStage<PlanDocument> order(String action, List<String> words) {
+    public CompletionStage<PlanDocument> execute(String action, List<String> words) {
         orders.add(action + " " + words);
         RuntimeException cause = failure;
         return cause == null ? CompletableFuture.completedFuture(show()) : CompletableFuture.failedFuture(cause);

@@ -37,7 +37,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void saysHowManyNodesMayFail() {
+    void reportsHowManyNodesMayFail() {
         useMajorities();
 
         assertEquals(
@@ -62,7 +62,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void doesNotBlameTheClusterInAMinority() {
+    void reportsOnlyItselfAsUnavailableWhenInMinority() {
         useMajorities();
         lose(1);
         lose(2);
@@ -75,7 +75,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void countsNoReplicaThatHasLostData() {
+    void doesNotCountReplicaThatLostData() {
         view.loseData(1);
         view.see(1, true, 5_000, "up", "");
 
@@ -83,7 +83,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void countsNoReplicaThatIsFetching() {
+    void doesNotCountReplicaThatIsFetching() {
         useMajorities();
         view.fetch(2);
         expect(
@@ -98,7 +98,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void countsNoReplicaThatWasDeclaredLost() {
+    void doesNotCountReplicaThatWasDeclaredLost() {
         useMajorities();
         view.declareLost(2);
 
@@ -109,7 +109,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void doesNotBlameTheNetworkForItsOwnRebuild() {
+    void doesNotReportOwnRebuildAsNetworkProblem() {
         useMajorities();
         view.loseData(0);
         view.see(0, true, 5_000, "up", "");
@@ -146,7 +146,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void saysThatAStuckNodeNeedsARestart() {
+    void advisesRestartOfStuckNode() {
         view.getStuck("its shard hangs");
 
         assertEquals("its shard hangs", expect("failing", "Stuck: restart a.").advice());
@@ -164,7 +164,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void saysWhatAStartingNodeWaitsFor() {
+    void reportsWhatStartingNodeWaitsFor() {
         view.agreeOnNothing();
         view.become(NodeView.State.FORMING, "waiting for b");
 

@@ -81,7 +81,7 @@ final class HttpAccessTest {
         "admin:sésame,  /recover,               503",
         "admin:sésame,  /nothing,               404",
     })
-    void letsUsersSeeWhatTheyMayAskRedisFor(String login, String path, int status) throws Exception {
+    void grantsPagesAccordingToCommandPermissions(String login, String path, int status) throws Exception {
         assertEquals(status, get(path, basic(login)).statusCode());
     }
 
@@ -94,7 +94,7 @@ final class HttpAccessTest {
     }
 
     @Test
-    void asksForAUserWhereTheDefaultOneMayNotGo() throws Exception {
+    void requiresLoginWhereDefaultUserLacksPermission() throws Exception {
         try (ServerFixture limited = new ServerFixture(
                 new ConfiguredUser("default", List.of("on", "nopass", "+info")),
                 new ConfiguredUser("ops", List.of("on", ">sesame", "+cluster")))) {
@@ -117,7 +117,7 @@ final class HttpAccessTest {
     }
 
     @Test
-    void asksForAPasswordExceptForHealth() throws Exception {
+    void requiresPasswordExceptForHealthChecks() throws Exception {
         assertEquals(200, get("/health/live", "").statusCode());
         for (String path : List.of("/status", "/metrics", "/recover", "/transactions", "/nothing")) {
             HttpResponse<String> response = get(path, "");

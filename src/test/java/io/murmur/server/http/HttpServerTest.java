@@ -98,7 +98,7 @@ final class HttpServerTest {
     }
 
     @Test
-    void forbidsCachingOfAnswers() throws Exception {
+    void forbidsCachingOfResponses() throws Exception {
         assertEquals(
                 "no-store", get("/status").headers().firstValue("cache-control").orElseThrow());
     }
@@ -206,7 +206,7 @@ final class HttpServerTest {
     }
 
     @Test
-    void namesAddressInUse() {
+    void reportsAddressThatIsAlreadyInUse() {
         IOException refused =
                 assertThrows(IOException.class, () -> servers.open(view, new HttpServerSettings("127.0.0.1", port)));
         assertEquals(

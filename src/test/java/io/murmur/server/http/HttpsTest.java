@@ -64,7 +64,7 @@ final class HttpsTest {
     }
 
     @Test
-    void answersBothWaysWhereTlsIsOptional() throws Exception {
+    void servesHttpAndHttpsWhenTlsIsOptional() throws Exception {
         int port = open(TlsMode.OPTIONAL, TlsMode.OFF);
         assertEquals(200, get(anonymous, "https://127.0.0.1:" + port));
         assertEquals(200, get(anonymous, "http://127.0.0.1:" + port));
@@ -80,7 +80,7 @@ final class HttpsTest {
     }
 
     @Test
-    void asksForCertificateOfClient() throws Exception {
+    void requiresClientCertificate() throws Exception {
         int port = open(TlsMode.REQUIRED, TlsMode.REQUIRED);
         assertEquals(200, get(alice, "https://127.0.0.1:" + port));
         assertEquals(0, servers.refusedHandshakes());

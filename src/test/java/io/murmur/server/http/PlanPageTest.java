@@ -45,14 +45,14 @@ final class PlanPageTest {
     }
 
     @Test
-    void showsThePlanToAnybodyAndChangesNothingByGet() throws IOException {
+    void getShowsPlanToAnyHostAndChangesNothing() throws IOException {
         String answer = answer(HttpRequest.GET(ORDER + "commit"), ELSEWHERE);
         assertRefused("200 ", answer);
         assertEquals(plans.show(), StatusJson.readPlan(answer.substring(4).getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test
-    void passesOnTheWordsOfAnOrderInTheirOrder() {
+    void forwardsActionArgumentsInOrder() {
         assertTrue(answer(HttpRequest.POST(ORDER + "namespace&word=r&word=protocol%3Draft"), HERE)
                 .startsWith("200 {"));
         assertEquals("200 hello", answer(HttpRequest.POST(ORDER + "token"), HERE));
@@ -60,7 +60,7 @@ final class PlanPageTest {
     }
 
     @Test
-    void takesOrdersAndTellsTheTokenOnlyOnItsOwnMachine() {
+    void acceptsActionsAndTokenRequestsOnlyFromLocalMachine() {
         for (String action : List.of("commit", "token")) {
             assertRefused(
                     "403 A cluster is changed only from the machine of a node",
@@ -80,7 +80,7 @@ final class PlanPageTest {
     }
 
     @Test
-    void tellsARefusalFromADefect() {
+    void distinguishesRefusalFromInternalError() {
         plans.fails(new PlanRefused("no plan is running"));
         assertEquals("409 Not done: no plan is running.", answer(HttpRequest.POST(ORDER + "pause"), HERE));
         plans.fails(new IllegalStateException("broken for a test"));

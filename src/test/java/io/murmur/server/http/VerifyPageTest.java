@@ -10,7 +10,7 @@ import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.AuditReport.Verdict;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.Key;
-import io.murmur.server.http.status.LedVerification;
+import io.murmur.server.http.status.ConsensusVerification;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.Verification;
 import java.net.URI;
@@ -92,7 +92,7 @@ final class VerifyPageTest {
         assertEquals(1024, partition.firstSlot());
         assertEquals(2047, partition.lastSlot());
         assertEquals(
-                new Verification.Owner(
+                new Verification.ReplicaState(
                         "a", FakeNodeView.id(0).toString(), 7, "00000000000000ae", 41, "00000000000000a0"),
                 partition.owners().getFirst());
         assertEquals(2, verification("?all=true").partitions().size());
@@ -120,7 +120,7 @@ final class VerifyPageTest {
     }
 
     @Test
-    void reportsNamespacesWithLeader() throws Exception {
+    void reportsRaftNamespaces() throws Exception {
         view.audit(report(partition(0, Verdict.AGREED)));
         assertNull(verification("").led());
         view.compare(
@@ -130,16 +130,16 @@ final class VerifyPageTest {
         Verification found = verification("");
         assertEquals("different", found.verdict());
         assertEquals(Map.of("agreed", 1), found.byVerdict());
-        LedVerification led = Objects.requireNonNull(found.led());
+        ConsensusVerification led = Objects.requireNonNull(found.led());
         assertEquals(Map.of("agreed", 1, "different", 1, "incomplete", 1), led.byVerdict());
         assertEquals(30, led.rows());
         assertEquals(2, led.partitions().size());
-        var row = new LedVerification.Row(12, "0000000000000005");
+        var row = new ConsensusVerification.Row(12, "0000000000000005");
         assertEquals(
-                List.of(new LedVerification.Key("orders:7", Map.of("a", row, "b", row))),
+                List.of(new ConsensusVerification.Key("orders:7", Map.of("a", row, "b", row))),
                 led.partitions().getFirst().keys());
         assertEquals(
-                new LedVerification.Replica("c", "fetching", 57),
+                new ConsensusVerification.Replica("c", "fetching", 57),
                 led.partitions().getLast().replicas().getLast());
         assertEquals(
                 3,
@@ -164,7 +164,7 @@ final class VerifyPageTest {
     }
 
     @Test
-    void saysWhyItCannotVerify() throws Exception {
+    void reportsWhyVerificationIsNotPossible() throws Exception {
         HttpResponse<String> busy = get("");
         assertEquals(503, busy.statusCode());
         assertEquals("Not done: it has too much to do.\n", busy.body());

@@ -74,7 +74,7 @@ class BitCommandsTest {
         "BITPOS none 0, 0",
         "BITPOS none 1, -1",
     })
-    void answersAsRedis(String command, String answer) throws Exception {
+    void repliesMatchRedis(String command, String answer) throws Exception {
         assertEquals(answer, answer(command));
     }
 
@@ -89,7 +89,7 @@ class BitCommandsTest {
         "BITPOS f 0 0 1 BIT x, ERR syntax error",
         "BITCOUNT s, WRONGTYPE Operation against a key holding the wrong kind of value",
     })
-    void failsWithErrorsOfRedis(String command, String complaint) throws Exception {
+    void errorsMatchRedis(String command, String complaint) throws Exception {
         assertEquals(complaint, answer(command));
     }
 

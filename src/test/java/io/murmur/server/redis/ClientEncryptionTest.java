@@ -35,7 +35,7 @@ final class ClientEncryptionTest {
     }
 
     @Test
-    void servesBothKindsOnOnePort() throws IOException {
+    void servesPlainAndTlsClientsOnOnePort() throws IOException {
         try (TlsServer server = new TlsServer(folder, TlsMode.OPTIONAL, TlsMode.OFF);
                 RawClient plain = server.fixture().connect();
                 RawClient encrypted = server.connect()) {
@@ -62,7 +62,7 @@ final class ClientEncryptionTest {
     }
 
     @Test
-    void asksForCertificateOfClient() throws IOException {
+    void requiresClientCertificate() throws IOException {
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.REQUIRED);
                 RawClient alice = server.connect(server.files().issue("alice"))) {
@@ -75,7 +75,7 @@ final class ClientEncryptionTest {
     }
 
     @Test
-    void acceptsMissingButNoWrongCertificateWhereItIsOptional() throws IOException {
+    void optionalClientCertificateMayBeMissingButNotInvalid() throws IOException {
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OPTIONAL);
                 RawClient without = server.connect()) {
             assertEquals("PONG", without.ask("PING"));
@@ -108,7 +108,7 @@ final class ClientEncryptionTest {
     }
 
     @Test
-    void showsNewCertificateToNewConnections() throws Exception {
+    void presentsReloadedCertificateToNewConnections() throws Exception {
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OFF);
                 RawClient before = server.connect()) {
             assertEquals("PONG", before.ask("PING"));

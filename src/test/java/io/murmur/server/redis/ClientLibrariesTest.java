@@ -122,7 +122,7 @@ class ClientLibrariesTest {
     }
 
     @Test
-    void phpredisStaysInStepAfterRefusedCommands() throws Exception {
+    void phpredisMatchesRepliesToCommandsAfterErrors() throws Exception {
         InstalledTool php = InstalledTool.find("php");
         assumeTrue(php.run("-m").contains("redis"), "phpredis is not installed");
         ConfiguredUser ann = new ConfiguredUser(

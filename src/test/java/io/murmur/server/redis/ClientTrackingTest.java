@@ -37,7 +37,7 @@ final class ClientTrackingTest {
     }
 
     @Test
-    void answersAsRedisDoes() throws IOException {
+    void repliesMatchRedis() throws IOException {
         try (RealRedis redis = new RealRedis(folder)) {
             assertIterableEquals(transcript(() -> new RawClient(redis.port())), transcript(server::connect));
         }
@@ -77,7 +77,7 @@ final class ClientTrackingTest {
     }
 
     @Test
-    void invalidatesAKeyAfterAReplyThatAChangeHasOvertaken() throws IOException {
+    void sendsInvalidationAfterReplyThatIsAlreadyStale() throws IOException {
         for (String mode : List.of("", "BCAST")) {
             try (RawClient reader = server.connect()) {
                 reader.ask("HELLO", "3");
@@ -157,7 +157,7 @@ final class ClientTrackingTest {
     }
 
     @Test
-    void tellsAWriterOfAKeyThatExpiresDuringItsCommand() throws IOException {
+    void notifiesWriterWhenKeyExpiresDuringItsCommand() throws IOException {
         try (TrackingClient reader = TrackingClient.on(server.connect(), "BCAST NOLOOP")) {
             reader.ask("SET raft:a 1 PX 1");
             while (!reader.ask("GET raft:a").equals("nil")) {
@@ -168,7 +168,7 @@ final class ClientTrackingTest {
     }
 
     @Test
-    void countsWhatIsTrackedAndForgetsItWithTheLastClient() throws IOException {
+    void countsTrackedKeysAndDropsThemWhenLastClientLeaves() throws IOException {
         try (TrackingClient one = TrackingClient.on(server.connect(), "");
                 TrackingClient two = TrackingClient.on(server.connect(), "");
                 TrackingClient all = TrackingClient.on(server.connect(), "BCAST PREFIX raft:")) {

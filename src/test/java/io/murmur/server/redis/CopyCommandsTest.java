@@ -112,7 +112,7 @@ class CopyCommandsTest {
     }
 
     @Test
-    void refusesCopyWithErrorsOfRedis() {
+    void copyErrorsMatchRedis() {
         assertFails("ERR source and destination objects are the same", () -> jedis.copy("text", "text", true));
         assertFails("ERR DB index is out of range", () -> jedis.copy("text", "new", 1, true));
         assertTrue(jedis.copy("text", "new", 0, true));
@@ -148,7 +148,7 @@ class CopyCommandsTest {
     }
 
     @Test
-    void failedRenameSaysWhatRemains() {
+    void failedRenameReportsRemainingState() {
         fail(Failure.OVERLOADED, put -> put.mutation() instanceof Mutation.Delete && put.past() != null);
         assertFails("UNKNOWN the new key was written", () -> jedis.rename("text", "new"));
         assertEquals(held("text"), held("new"));
@@ -164,7 +164,7 @@ class CopyCommandsTest {
     }
 
     @Test
-    void aCollectionHasItsExpiryTimeEvenIfTheLastStepFails() {
+    void restoredCollectionHasExpiryEvenIfLastStepFails() {
         fail(Failure.OVERLOADED, put -> put.mutation() instanceof Mutation.Expire);
         for (String key : List.of("set", "hash", "sorted")) {
             assertFails(
@@ -191,7 +191,7 @@ class CopyCommandsTest {
     }
 
     @Test
-    void restoresWithOptionsOfRedis() {
+    void restoreSupportsRedisOptions() {
         byte[] dump = jedis.dump("text");
         assertFails("BUSYKEY Target key name already exists.", () -> jedis.restore("set", 0, dump));
         assertEquals(

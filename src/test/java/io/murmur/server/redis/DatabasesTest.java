@@ -43,7 +43,7 @@ class DatabasesTest {
     }
 
     @Test
-    void eachDatabaseHasKeysOfItsOwn() throws IOException {
+    void eachDatabaseHasItsOwnKeys() throws IOException {
         fill();
         assertEquals("\"in 0\"", client.ask("GET", "shared"));
         assertEquals("OK", client.ask("SELECT", "1"));
@@ -118,7 +118,7 @@ class DatabasesTest {
     }
 
     @Test
-    void aNewConnectionAndResetBeginInDatabase0() throws IOException {
+    void newConnectionAndResetSelectDatabase0() throws IOException {
         fill();
         client.ask("SELECT", "1");
         assertTrue(client.ask("CLIENT", "INFO").contains(" db=1 "));
@@ -139,7 +139,7 @@ class DatabasesTest {
     }
 
     @Test
-    void rulesOfUsersHoldInAllDatabases() throws IOException {
+    void aclRulesApplyInAllDatabases() throws IOException {
         fill();
         client.ask("ACL", "SETUSER", "app", "on", ">p", "~shared", "+@all");
         client.ask("AUTH", "app", "p");
@@ -149,7 +149,7 @@ class DatabasesTest {
     }
 
     @Test
-    void aRefusedTransactionLeavesClientsInTheirDatabase() throws IOException {
+    void rejectedTransactionKeepsSelectedDatabase() throws IOException {
         client.ask("SELECT", "1");
         client.ask("MULTI");
         client.ask("SET", "a", "1");
@@ -199,7 +199,7 @@ class DatabasesTest {
     }
 
     @Test
-    void remembersWhoSelectedADatabaseWhileTheyWereOff() throws IOException {
+    void recordsClientsThatSelectWhileDatabasesAreDisabled() throws IOException {
         fixture.databases(false);
         client.ask("CLIENT", "SETNAME", "shop");
         for (int i = 0; i < 2; i++) {

@@ -64,7 +64,7 @@ final class EncryptedLimitsTest {
     }
 
     @Test
-    void answersAfterClientHasEndedItsSide() throws IOException {
+    void repliesAfterClientShutsDownItsOutput() throws IOException {
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OFF);
                 RawClient client = server.connect()) {
             client.send(writes() + "PING\r\nSET half ");
@@ -78,7 +78,7 @@ final class EncryptedLimitsTest {
     }
 
     @Test
-    void staysEncryptedAtTheThreadOfSubscribers() throws IOException {
+    void staysEncryptedAfterMoveToSubscriberThread() throws IOException {
         String message = "0123456789abcdef".repeat(1 << 14);
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OFF);
                 RawClient subscriber = server.connect();
@@ -90,7 +90,7 @@ final class EncryptedLimitsTest {
     }
 
     @Test
-    void carriesOutWritesOfClientThatHasLeft() throws IOException {
+    void executesWritesOfDisconnectedClient() throws IOException {
         try (TlsServer server = new TlsServer(folder, TlsMode.OPTIONAL, TlsMode.OFF)) {
             try (RawClient client = server.connect()) {
                 client.send(RawClient.command(List.of("CLIENT", "REPLY", "OFF")) + writes());
@@ -109,7 +109,7 @@ final class EncryptedLimitsTest {
     }
 
     @Test
-    void carriesLargeValues() throws IOException {
+    void transfersLargeValues() throws IOException {
         String value = "0123456789abcdef".repeat(1 << 18);
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OFF);
                 RawClient client = server.connect()) {
@@ -128,7 +128,7 @@ final class EncryptedLimitsTest {
             assertEquals("OK", neighbour.ask("SET", "k", "x".repeat(60_000)));
             slow.send(RawClient.command(List.of("GET", "k")).repeat(2_000));
             var statistics = server.fixture().server(0).statistics();
-            ServerFixture.await(() -> statistics.cut().sum() == 1, "the slow reader to be closed");
+            ServerFixture.await(() -> statistics.evicted().sum() == 1, "the slow reader to be closed");
             ServerFixture.await(() -> server.fixture().server(0).connections() == 1, "its connection to be gone");
             assertTrue(statistics.commands().sum() < 2_000);
             assertEquals("PONG", neighbour.ask("PING"));
@@ -136,7 +136,7 @@ final class EncryptedLimitsTest {
     }
 
     @Test
-    void sendsAllAnswersToLateReader() throws IOException {
+    void sendsAllRepliesToClientThatReadsLate() throws IOException {
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OFF, tight(60_000));
                 RawClient client = server.connect()) {
             String value = "y".repeat(50_000);
@@ -163,7 +163,7 @@ final class EncryptedLimitsTest {
     }
 
     @Test
-    void endsConnectionThatNeverFinishesItsHandshake() throws IOException {
+    void closesConnectionThatNeverFinishesHandshake() throws IOException {
         Certificates certificates = Certificates.read(new TestCertificates(folder).issue("server", "localhost"));
         Users users = TestUsers.of(List.of());
         EmbeddedChannel silent = new EmbeddedChannel();

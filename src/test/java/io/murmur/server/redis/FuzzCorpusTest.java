@@ -37,7 +37,7 @@ class FuzzCorpusTest {
     }
 
     @Test
-    void answersInputsAndServesOtherClients() throws IOException {
+    void repliesToInputsAndServesOtherClients() throws IOException {
         List<byte[]> inputs = inputs("door");
         assertTrue(!inputs.isEmpty());
         try (ServerFuzz server = new ServerFuzz(ServerFixture.memory())) {

@@ -39,7 +39,7 @@ class HandshakeTest {
 
     @ParameterizedTest
     @MethodSource("transcripts")
-    void answersAsTheClientExpects(Path transcript) throws IOException {
+    void repliesMatchTranscript(Path transcript) throws IOException {
         List<String> lines = Files.readAllLines(transcript);
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory(), 3)) {
             int next = 0;

@@ -202,7 +202,7 @@ class KeyspaceTest {
     }
 
     @Test
-    void failedFlushSaysHowManyKeysItDeleted() throws IOException {
+    void failedFlushReportsNumberOfDeletedKeys() throws IOException {
         MemoryOperations memory = ServerFixture.memory();
         try (ServerFixture fixture = filled(memory);
                 RawClient client = single(fixture, 0)) {

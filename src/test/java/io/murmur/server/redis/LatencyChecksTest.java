@@ -38,7 +38,7 @@ class LatencyChecksTest {
             Turn turn = new Turn(now);
             trace.step(turn);
             trace.ask(OTHER, 1, false);
-            turn.leave(now);
+            turn.markSent(now);
             trace.step(new Turn(now + 90_000), OTHER, 1, new ServiceTime(now + 90_000, 30_000, 20_000));
             trace.conclude();
             while (System.nanoTime() < trace.answeredNanos()) {
@@ -109,7 +109,7 @@ class LatencyChecksTest {
     }
 
     @Test
-    void refusesWhatItCannotMeasure() throws IOException {
+    void rejectsCommandsThatCannotBeMeasured() throws IOException {
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory());
                 RawClient client = fixture.connect()) {
             assertTrue(client.ask("KV.DELAYS", "KV.DELAYS", "PING").contains("does not measure itself"));

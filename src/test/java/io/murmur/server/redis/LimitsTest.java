@@ -84,7 +84,7 @@ class LimitsTest {
     }
 
     @Test
-    void answersClientsThatConnectedBeforeOpen() throws IOException {
+    void servesClientsThatConnectedBeforeOpen() throws IOException {
         Namespace plain = TestNamespace.active("default", 2, 2);
         MutableView view = new MutableView(0, List.of(0), new Partitions(4));
         RedisServer server = RedisServer.bind(
@@ -121,7 +121,7 @@ class LimitsTest {
     }
 
     @Test
-    void readsRequestsAfterTooLargeOnes() throws IOException {
+    void continuesAfterOversizedRequests() throws IOException {
         try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), ServerFixture.memory());
                 RawClient client = fixture.connect()) {
             client.send(RawClient.command(List.of("SET", "k", "x".repeat(64 * 1024 + 1)))
@@ -154,12 +154,12 @@ class LimitsTest {
                 }
                 assertEquals("PONG", neighbour.ask("PING"));
             }
-            assertEquals(40, fixture.server(0).statistics().garbage().sum());
+            assertEquals(40, fixture.server(0).statistics().protocolErrors().sum());
         }
     }
 
     @Test
-    void stopsReadingWhileTooManyCommandsAreUnanswered() throws IOException {
+    void stopsReadingWhileTooManyCommandsArePending() throws IOException {
         HeldOperations held = new HeldOperations(ServerFixture.memory());
         try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), held);
                 RawClient client = fixture.connect()) {
@@ -187,7 +187,7 @@ class LimitsTest {
     }
 
     @Test
-    void startsOnlyReadsWhoseAnswersFit() throws IOException {
+    void startsOnlyReadsWhoseRepliesFitInMemory() throws IOException {
         HeldOperations held = new HeldOperations(ServerFixture.memory());
         try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), held);
                 RawClient client = fixture.connect()) {
@@ -205,7 +205,7 @@ class LimitsTest {
 
     /// Coordinator threads may deliver many replies before the connection's thread handles the first one.
     @Test
-    void refusesAnswersThatExceedMemoryBudget() throws IOException {
+    void rejectsRepliesThatExceedMemoryBudget() throws IOException {
         int reads = 12;
         HeldOperations held = new HeldOperations(ServerFixture.memory());
         ClientOperations together = (operation, timeoutMillis, receiver) -> {
@@ -266,7 +266,7 @@ class LimitsTest {
                 RawClient slow = fixture.connect()) {
             assertEquals("OK", neighbour.ask("SET", "k", "x".repeat(60_000)));
             slow.send(RawClient.command(List.of("GET", "k")).repeat(2_000));
-            ServerFixture.await(() -> fixture.server(0).statistics().cut().sum() == 1, "the slow reader to be closed");
+            ServerFixture.await(() -> fixture.server(0).statistics().evicted().sum() == 1, "the slow reader to be closed");
             long taken = fixture.server(0).statistics().commands().sum();
             assertTrue(taken < 2_000, "took in " + taken + " commands of a client that reads nothing");
             assertEquals("PONG", neighbour.ask("PING"));
@@ -274,7 +274,7 @@ class LimitsTest {
     }
 
     @Test
-    void sendsAllAnswersToLateReader() throws IOException {
+    void sendsAllRepliesToClientThatReadsLate() throws IOException {
         try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), ServerFixture.memory());
                 RawClient client = fixture.connect()) {
             String value = "y".repeat(50_000);
@@ -302,7 +302,7 @@ class LimitsTest {
     }
 
     @Test
-    void refusesTooLargeAnswers() throws IOException {
+    void rejectsOversizedReplies() throws IOException {
         try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), ServerFixture.memory());
                 RawClient client = fixture.connect()) {
             client.ask("SET", "k", "z".repeat(60_000));
@@ -313,7 +313,7 @@ class LimitsTest {
     }
 
     @Test
-    void answersFailuresWithTheirErrorCodes() throws IOException {
+    void mapsFailuresToErrorCodes() throws IOException {
         MemoryOperations memory = ServerFixture.memory();
         try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), memory);
                 RawClient client = fixture.connect()) {
@@ -374,7 +374,7 @@ class LimitsTest {
     }
 
     @Test
-    void settingsOutOfRangeAreNamed() {
+    void errorNamesSettingThatIsOutOfRange() {
         var fault = assertThrows(IllegalArgumentException.class, () -> tight(0, 60_000));
         assertTrue(String.valueOf(fault.getMessage()).contains("connections-max is 0"), fault::getMessage);
     }

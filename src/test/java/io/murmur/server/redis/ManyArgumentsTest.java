@@ -32,7 +32,7 @@ final class ManyArgumentsTest {
     }
 
     @Test
-    void takesManyForRaftKeysAndRefusesThemForOthers(@TempDir Path folder) throws IOException {
+    void acceptsManyArgumentsForRaftKeysButNotLeaderlessKeys(@TempDir Path folder) throws IOException {
         try (RaftServer server = new RaftServer(folder);
                 RawClient client = server.connect()) {
             assertEquals("1", client.ask(repeating("x", 250_000, "SADD", "raft:members")));

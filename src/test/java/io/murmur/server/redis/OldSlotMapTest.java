@@ -87,7 +87,7 @@ class OldSlotMapTest {
     }
 
     @Test
-    void coversTheSlotsOfThatTimeForConnectionsThatNeverAskedForTheMap() throws IOException {
+    void coversOldSlotsForConnectionsThatNeverReadTheMap() throws IOException {
         List<RawClient> old = List.of(connect(0), connect(1));
         fixture.reach(List.of());
         assertEachKeyOnce(old);
@@ -96,7 +96,7 @@ class OldSlotMapTest {
     }
 
     @Test
-    void coversThemForNewConnectionsOfTheHostThatReadTheMap() throws IOException {
+    void coversOldSlotsForNewConnectionsOfHostThatReadTheMap() throws IOException {
         connect(0).ask("CLUSTER", "SLOTS");
         fixture.reach(List.of());
         connect(0).ask("CLUSTER", "SLOTS");

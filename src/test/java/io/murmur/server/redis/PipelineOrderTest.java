@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PipelineOrderTest {
 
     @Test
-    void answersInOrderOfRequests() throws IOException {
+    void repliesInRequestOrder() throws IOException {
         for (int seed = 0; seed < 8; seed++) {
             HeldOperations held = new HeldOperations(ServerFixture.memory());
             try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), held);
@@ -96,7 +96,7 @@ class PipelineOrderTest {
     }
 
     @Test
-    void runsReadsOfOneKeyTogetherAndWritesAlone() throws IOException {
+    void runsReadsOfOneKeyConcurrentlyAndWritesExclusively() throws IOException {
         HeldOperations held = new HeldOperations(ServerFixture.memory());
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), held);
                 RawClient client = fixture.connect()) {

@@ -28,7 +28,7 @@ class PubSubTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2", "3"})
-    void answersAsRedisDoes(String protocol, @TempDir Path folder) throws Exception {
+    void repliesMatchRedis(String protocol, @TempDir Path folder) throws Exception {
         try (RealRedis redis = new RealRedis(folder);
                 ServerFixture fixture = server()) {
             assertIterableEquals(
@@ -87,7 +87,7 @@ class PubSubTest {
     }
 
     @Test
-    void keepsRepliesOutOfLargeMessagesAndDisconnectsWhoReadsNothing() throws IOException {
+    void doesNotInterleaveRepliesWithLargeMessagesAndDropsStalledSubscriber() throws IOException {
         String large = "x".repeat(900_000);
         try (ServerFixture fixture = server();
                 RawClient late = fixture.connect();
@@ -102,13 +102,13 @@ class PubSubTest {
                 assertEquals(Collections.nCopies(12, "[\"message\", \"c\", \"" + large + "\"]"), unread(late));
             }
             assertEquals("1", writer.ask("PUBLISH", "c", "last"));
-            assertEquals(1, fixture.server(0).statistics().cut().sum());
+            assertEquals(1, fixture.server(0).statistics().evicted().sum());
         }
     }
 
     /// The first subscription moves a connection to another thread.
     @Test
-    void keepsAnswersThatWaitForTheSocketWhenClientSubscribes() throws IOException {
+    void keepsUnsentRepliesWhenClientSubscribes() throws IOException {
         try (ServerFixture fixture = server();
                 RawClient client = new RawClient(fixture.server(0).singlePort())) {
             String large = "x".repeat(1 << 20);
@@ -141,7 +141,7 @@ class PubSubTest {
     }
 
     @Test
-    void keepsUsersToTheirChannels() throws IOException {
+    void restrictsUsersToPermittedChannels() throws IOException {
         try (ServerFixture fixture = server();
                 RawClient admin = fixture.connect();
                 RawClient app = fixture.connect()) {

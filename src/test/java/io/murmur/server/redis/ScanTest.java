@@ -107,7 +107,7 @@ class ScanTest {
     /// A node takes over slots of another node, or gives them back. A scan must cover the same keys until it ends.
     /// Otherwise a client that scans one node after the other would miss some keys.
     @Test
-    void scanKeepsItsShareWhileNodesComeAndGo() throws IOException {
+    void scanKeepsItsSlotsWhileReachabilityChanges() throws IOException {
         for (List<Integer> atFirst : List.of(List.<Integer>of(), List.of(2), List.of(1))) {
             try (ServerFixture fixture = filled();
                     RawClient client = fixture.connect()) {

@@ -32,7 +32,7 @@ class StreamEndTest {
     }
 
     @Test
-    void carriesOutWritesOfDisconnectedClient() throws IOException {
+    void executesWritesOfDisconnectedClient() throws IOException {
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory())) {
             try (RawClient client = fixture.connect()) {
                 client.send(RawClient.command(List.of("CLIENT", "REPLY", "OFF")) + writes(WRITES));
@@ -43,7 +43,7 @@ class StreamEndTest {
     }
 
     @Test
-    void answersAfterClientShutsDownItsOutput() throws IOException {
+    void repliesAfterClientShutsDownItsOutput() throws IOException {
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory());
                 RawClient client = fixture.connect()) {
             client.send(writes(WRITES) + "PING\r\nSET half ");

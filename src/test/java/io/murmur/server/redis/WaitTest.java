@@ -86,7 +86,7 @@ class WaitTest {
     }
 
     @Test
-    void waitAofConfirmsNoUnsyncedWrite(@TempDir Path directory) throws IOException {
+    void waitAofDoesNotConfirmUnsyncedWrite(@TempDir Path directory) throws IOException {
         Namespace unsynced = new Namespace(
                 "os", 1, 1, ConflictRule.SIBLINGS, false, ReplicationProtocol.ACTIVE, ReadRepair.BLOCKING, false);
         try (RaftServer server = new RaftServer(
@@ -101,7 +101,7 @@ class WaitTest {
 
     /// The replicas are queried again only if the command requires more replicas than have already confirmed.
     @Test
-    void answersSmallestCountOfAllPartitions() throws IOException {
+    void returnsSmallestCountOfAllPartitions() throws IOException {
         try (ServerFixture fixture = threeServers(operations);
                 RawClient client = fixture.connect()) {
             int first = partitionOf("a");

@@ -22,7 +22,7 @@ final class UserSimulationTest {
     }
 
     @Test
-    void noticesUsersThatAreTakenOverWithoutMerging() {
+    void detectsUsersThatAreCopiedWithoutMerging() {
         List<String> violations = LongStream.range(0, 10)
                 .boxed()
                 .flatMap(seed -> UserSimulation.run(seed, Safeguards.without(Safeguard.MERGE_USERS)).stream())

@@ -49,12 +49,12 @@ final class BootstrapNetwork {
     private static BootstrapMessage throughBytes(BootstrapMessage message) {
         BytesWriter out = new BytesWriter(256);
         switch (message) {
-            case BootstrapMessage.Question question -> question.writeTo(out);
+            case BootstrapMessage.Request question -> question.writeTo(out);
             case BootstrapMessage.Answer answer -> answer.writeTo(out);
         }
         BytesReader in = new BytesReader(out.toByteArray());
         return switch (message) {
-            case BootstrapMessage.Question _ -> BootstrapMessage.Question.readFrom(in);
+            case BootstrapMessage.Request _ -> BootstrapMessage.Request.readFrom(in);
             case BootstrapMessage.Answer _ -> BootstrapMessage.Answer.readFrom(in);
         };
     }

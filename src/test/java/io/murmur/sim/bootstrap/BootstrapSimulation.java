@@ -19,10 +19,10 @@ public final class BootstrapSimulation {
 
     static final List<Checker> CHECKERS = List.of(
             new OneCluster(),
-            new AllAreCounted(),
+            new ClusterIncludesAllDeclaredNodes(),
             new DataDirectoriesVoteOnce(),
             new OnlyMembersServe(),
-            new EverybodyArrives());
+            new NodesJoinOrReportWhyNot());
 
     private static final long FAULTS_NANOS = 20_000 * World.MILLI;
     private static final long STARTS_NANOS = 6_000 * World.MILLI;
@@ -45,7 +45,7 @@ public final class BootstrapSimulation {
     }
 
     /// The environment that all nodes of a run share.
-    record Surroundings(
+    record Environment(
             World world,
             BootstrapOptions options,
             BootstrapNetwork network,
@@ -73,7 +73,7 @@ public final class BootstrapSimulation {
                 new ClusterTerms(NAMES.subList(0, options.nodes()), List.of(), options.replicas(), 4, "default:w=2");
         this.network = new BootstrapNetwork(
                 world, options, (to, message) -> nodes.get(to).receive(message));
-        Surroundings surroundings = new Surroundings(world, options, network, safeguards, this::note);
+        Environment surroundings = new Environment(world, options, network, safeguards, this::note);
         for (int place = 0; place < options.nodes(); place++) {
             nodes.add(new FormingNode(surroundings, place, terms));
         }

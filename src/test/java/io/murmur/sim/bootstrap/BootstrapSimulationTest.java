@@ -23,7 +23,7 @@ class BootstrapSimulationTest {
     private static final int SEEDS_TO_A_SECOND_CLUSTER = 1000;
 
     @Test
-    void keepsItsPromisesUnderFaults() {
+    void keepsGuaranteesUnderFaults() {
         Long one = Long.getLong("murmur.seed");
         LongStream seeds = one == null ? LongStream.range(0, SEEDS).parallel() : LongStream.of(one);
         var broken = seeds.mapToObj(seed -> BootstrapSimulation.run(seed, Safeguards.ALL))
@@ -44,7 +44,7 @@ class BootstrapSimulationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FORMATION_NEEDS_ALL", "BLANK_DOES_NOT_VOTE_IN_FORMED"})
-    void noticesWhenSafeguardIsOff(Safeguard off) {
+    void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(isBroken(off, SEEDS_TO_NOTICE, ""), "nobody noticed in " + SEEDS_TO_NOTICE + " seeds: " + off);
     }
 

@@ -12,7 +12,7 @@ sealed interface Fact {
     record Gone(NodeId node) implements Fact {}
 
     /// `event` became durable in data directory `node`.
-    record Kept(NodeId node, BootstrapEvent.Kept event) implements Fact {}
+    record Kept(NodeId node, BootstrapEvent.Persistent event) implements Fact {}
 
     /// A process named `name` with data directory `node` began to serve.
     record Serving(String name, NodeId node, FormedCluster formed) implements Fact {}

@@ -5,7 +5,7 @@ import io.murmur.cluster.bootstrap.BootstrapDecider;
 import io.murmur.cluster.bootstrap.BootstrapEvent;
 import io.murmur.cluster.bootstrap.BootstrapState;
 import io.murmur.cluster.bootstrap.BootstrapStatus;
-import io.murmur.cluster.bootstrap.QuestionSender;
+import io.murmur.cluster.bootstrap.RequestSender;
 import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
@@ -56,7 +56,7 @@ final class FormingNode {
         }
     }
 
-    FormingNode(BootstrapSimulation.Surroundings surroundings, int place, ClusterTerms terms) {
+    FormingNode(BootstrapSimulation.Environment surroundings, int place, ClusterTerms terms) {
         this.place = place;
         this.name = terms.nodes().get(place);
         this.world = surroundings.world();
@@ -95,7 +95,7 @@ final class FormingNode {
         Introduction self = new Introduction(name, dataDirectory, 1, random.nextLong());
         BootstrapRecord record =
                 file == null ? BootstrapRecord.blank(name, dataDirectory) : BootstrapRecord.decode(file);
-        QuestionSender asker = new QuestionSender(self, BootstrapSimulation.NAMES.get(place));
+        RequestSender asker = new RequestSender(self, BootstrapSimulation.NAMES.get(place));
         BootstrapDecider decider = new BootstrapDecider(asker, terms, options.limits(), random.split(), safeguards);
         Running started = new Running(decider, BootstrapState.of(record));
         process = started;
@@ -143,7 +143,7 @@ final class FormingNode {
     /// Handles a request or a reply. A request names the node to reply to.
     void receive(BootstrapMessage message) {
         switch (message) {
-            case BootstrapMessage.Question question -> {
+            case BootstrapMessage.Request question -> {
                 int asker = BootstrapSimulation.NAMES.indexOf(question.replyTo());
                 tell(new BootstrapCommand.Asked(asker, question));
             }
@@ -195,7 +195,7 @@ final class FormingNode {
     private void keep(Running running, BootstrapState state) {
         file = state.record().encode();
         for (BootstrapEvent event : running.written) {
-            if (event instanceof BootstrapEvent.Kept kept) {
+            if (event instanceof BootstrapEvent.Persistent kept) {
                 world.trace(name + " " + kept);
                 facts.accept(new Fact.Kept(dataDirectory, kept));
             }
@@ -205,7 +205,7 @@ final class FormingNode {
     private void run(Running running, List<Output<BootstrapMessage.Answer>> outputs) {
         for (Output<BootstrapMessage.Answer> output : outputs) {
             switch (output) {
-                case Output.Send<BootstrapMessage.Answer>(var to, BootstrapMessage.Question question, _) ->
+                case Output.Send<BootstrapMessage.Answer>(var to, BootstrapMessage.Request question, _) ->
                     send(terms.nameAt(to), question);
                 case Output.Answer<BootstrapMessage.Answer>(var correlation, var answer) ->
                     network.send(place, (int) correlation, answer);
@@ -221,7 +221,7 @@ final class FormingNode {
     }
 
     /// Sends a request. A name that exists only in a wrong configuration is unreachable.
-    private void send(String to, BootstrapMessage.Question question) {
+    private void send(String to, BootstrapMessage.Request question) {
         int target = BootstrapSimulation.NAMES.indexOf(to);
         if (!to.equals(question.to())) {
             throw new IllegalStateException("a question for " + question.to() + " was sent to " + to);

@@ -22,7 +22,7 @@ import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.check.listing.CountsAreExact;
 import io.murmur.sim.check.listing.PagesAreInOrder;
-import io.murmur.sim.check.listing.ScansShowLivingKeys;
+import io.murmur.sim.check.listing.ScansShowLiveKeys;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -107,7 +107,7 @@ class CheckersTest {
     }
 
     @Test
-    void rejectsFailureAndSilenceAfterFaults() {
+    void rejectsFailedAndMissingRepliesAfterFaults() {
         var get = new ClientOperation.Get(KEY, 0);
         history.note(new Fact.Probe(REPLICA, get, new Outcome.Read(StoredObject.ABSENT), true));
         assertEquals(0, breaches(new QuorumsAreServedAfterFaults()));
@@ -195,7 +195,7 @@ class CheckersTest {
     }
 
     @Test
-    void rejectsDotThatNamesTwoWrites() {
+    void rejectsDotThatIdentifiesTwoWrites() {
         create(1, FIRST, a(1), Attempt.FIRST);
         create(1, FIRST, a(1), Attempt.FIRST);
         assertEquals(0, history.violations().size());
@@ -239,7 +239,7 @@ class CheckersTest {
     }
 
     @Test
-    void rejectsOtherValuesThanTheLastWriters() {
+    void rejectsAnyValueButThatOfLastWriter() {
         StoredObject left = object(context(a(1)), new Sibling(a(1), 500, id(1), Value.of("left")));
         StoredObject right = object(context(b(1)), new Sibling(b(1), 400, id(2), Value.of("right")));
         create(1, left, a(1), Attempt.FIRST);
@@ -294,7 +294,7 @@ class CheckersTest {
     }
 
     @Test
-    void acceptsLateEventOfEarlierTryAsSibling() {
+    void acceptsLateEventOfEarlierAttemptAsSibling() {
         read(2, FIRST);
         read(3, object(context(a(1), b(1)), sibling(b(1), 9)));
         StoredObject late = object(context(a(5), b(1)), sibling(a(5), 1));
@@ -317,12 +317,12 @@ class CheckersTest {
     }
 
     @Test
-    void rejectsReadOfRefusedWriteAfterItsAnswer() {
+    void rejectsReadOfRefusedWriteAfterItsReply() {
         operation(1, KEY, true, true, new Outcome.Failed(Failure.WRONG_TYPE));
         create(1, FIRST, a(1), Attempt.FIRST);
         assertEquals(1, breaches(new RefusedMeansNotExecuted(true)));
         history.violations().clear();
-        create(1, object(context(a(2))), a(2), Attempt.TAKE_BACK);
+        create(1, object(context(a(2))), a(2), Attempt.REVERT);
         assertEquals(0, breaches(new RefusedMeansNotExecuted(true)));
         read(2, FIRST);
         assertEquals(1, breaches(new RefusedMeansNotExecuted(true)));
@@ -366,7 +366,7 @@ class CheckersTest {
     }
 
     private int breachesOfScan(List<Key> keys) {
-        return breaches(new ScansShowLivingKeys(), new Fact.Scan(0, keys));
+        return breaches(new ScansShowLiveKeys(), new Fact.Scan(0, keys));
     }
 
     @Test

@@ -24,7 +24,7 @@ class ConditionsTest {
     }
 
     @Test
-    void requiresAnswerWithoutFaults() {
+    void requiresReplyWithoutFaults() {
         assertTrue(owes(0, 3));
         assertTrue(owes(3, 3));
         assertFalse(owes(0, 4));
@@ -39,7 +39,7 @@ class ConditionsTest {
     }
 
     @Test
-    void requiresNoAnswerRightAfterNodeReturned() {
+    void requiresNoReplyRightAfterNodeReturned() {
         conditions.away(2, true, 2 * SECOND);
         conditions.away(2, false, 9 * SECOND + 1);
         assertFalse(owes(0, 2));
@@ -53,7 +53,7 @@ class ConditionsTest {
     }
 
     @Test
-    void requiresNoAnswerFromNodeThatIsDown() {
+    void requiresNoReplyFromNodeThatIsDown() {
         conditions.away(0, true, 10 * SECOND);
         assertFalse(owes(0, 1));
     }
@@ -69,7 +69,7 @@ class ConditionsTest {
     }
 
     @Test
-    void requiresNoAnswerWhenDiskFillsUpMeanwhile() {
+    void requiresNoReplyWhenDiskFillsUpDuringRequest() {
         conditions.unable(1, EnumSet.of(Conditions.Ability.STORE), 10 * SECOND + 1);
         assertFalse(owes(0, 2));
     }
@@ -93,7 +93,7 @@ class ConditionsTest {
     }
 
     @Test
-    void requiresNoAnswerWithOneWayPartition() {
+    void requiresNoReplyWithOneWayPartition() {
         conditions.linkDown(0, 1, true, SECOND);
         assertFalse(owes(0, 2));
         conditions.linkDown(1, 0, true, SECOND);
@@ -101,7 +101,7 @@ class ConditionsTest {
     }
 
     @Test
-    void isCrowdedByMoreRequestsThanPlaces() {
+    void isCrowdedWhenRequestsExceedCapacity() {
         conditions.underWay(1, SECOND);
         conditions.underWay(1, 2 * SECOND);
         assertFalse(conditions.isCrowded(2, 0));

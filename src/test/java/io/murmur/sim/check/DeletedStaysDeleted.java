@@ -34,6 +34,6 @@ public final class DeletedStaysDeleted implements Checker {
     /// Returns whether the read shows the sibling. A replica may still hold an expired value together with its
     /// expiry.
     private static boolean isShown(History.Operation read, StoredObject seen, Sibling sibling) {
-        return sibling.isValue() && seen.endOf(sibling) > World.wallMillis(read.startNanos());
+        return sibling.isValue() && seen.expiryTimeOf(sibling) > World.wallMillis(read.startNanos());
     }
 }

@@ -26,7 +26,7 @@ public final class RefusedMeansNotExecuted implements Checker {
                 List<History.Creating> events = history.creationsOf(operation.key()).stream()
                         .filter(creating -> creating.operation().equals(operation.write()))
                         .toList();
-                if (events.stream().anyMatch(event -> event.attempt() == Attempt.TAKE_BACK)) {
+                if (events.stream().anyMatch(event -> event.attempt() == Attempt.REVERT)) {
                     checkTakenBack(history, operation);
                 } else {
                     history.judged("RefusedMeansNotExecuted.refused");

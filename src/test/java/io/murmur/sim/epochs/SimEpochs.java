@@ -73,7 +73,7 @@ public final class SimEpochs {
         List<FormedCluster.Member> members = new ArrayList<>();
         ids.forEach(node -> members.add(new FormedCluster.Member(nameOf(members.size()), node)
                 .at("at:" + members.size(), true)
-                .placed("z" + members.size(), FormedCluster.Member.USUAL_WEIGHT)));
+                .placed("z" + members.size(), FormedCluster.Member.DEFAULT_WEIGHT)));
         decided.put(1L, FormedCluster.first(new ClusterId(0, 0x51), terms, members));
     }
 

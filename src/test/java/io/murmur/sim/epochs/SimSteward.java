@@ -193,7 +193,7 @@ public final class SimSteward implements EpochStep {
     void hear(NodeId from, EpochMessage message) {
         switch (message) {
             case EpochMessage.Ask ask when !confirming.isEmpty() -> agreement().answer(from, ask, this);
-            case EpochMessage.Said said -> agreement().hear(from, said, this);
+            case EpochMessage.Said said -> agreement().onReply(from, said, this);
             case EpochMessage.Decided(var decided) -> agreement().learn(decided, this);
             case EpochMessage.Known(var epoch, _, _)
             when epoch > formed().epoch() -> epochs.send(self, from, known());

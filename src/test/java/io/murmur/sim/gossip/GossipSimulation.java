@@ -73,7 +73,7 @@ public final class GossipSimulation {
         this.network = new GossipNetwork(world, options, this::deliver);
         var settings = options.settings(safeguards);
         this.bytesMax = settings.messageBytesMax();
-        var around = new SimGossiper.Surroundings(world, network, settings, this::judge);
+        var around = new SimGossiper.Environment(world, network, settings, this::judge);
         Members members = membersBut(left);
         for (int place = 0; place < options.nodes(); place++) {
             nodes.add(new SimGossiper(around, place, members));

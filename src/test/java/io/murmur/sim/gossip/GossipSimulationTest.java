@@ -40,13 +40,13 @@ class GossipSimulationTest {
     }
 
     @Test
-    void noticesOlderReportsWithoutVersionCheck() {
+    void detectsOlderReportsWithoutVersionCheck() {
         assertNoticed(Safeguard.NEWEST_REPORT_WINS, "went back");
     }
 
     @Test
-    void noticesIgnoredReportsOfRestartedNode() {
-        assertNoticed(Safeguard.OUTDO_OWN_PAST, "though it was said");
+    void detectsIgnoredReportsOfRestartedNode() {
+        assertNoticed(Safeguard.SUPERSEDE_OWN_OLD_REPORTS, "though it was said");
     }
 
     private static void assertNoticed(Safeguard off, String how) {

@@ -30,9 +30,9 @@ final class SimGossiper {
     }
 
     /// The environment that all nodes of a run share.
-    record Surroundings(World world, GossipNetwork network, GossipSettings settings, Watcher watcher) {}
+    record Environment(World world, GossipNetwork network, GossipSettings settings, Watcher watcher) {}
 
-    private final Surroundings around;
+    private final Environment around;
     private final int place;
     private final SplittableRandom random;
     private final RecordedOutputs<Void> outputs = new RecordedOutputs<>();
@@ -47,7 +47,7 @@ final class SimGossiper {
     private long clockNanos;
     private long standsUntil;
 
-    SimGossiper(Surroundings around, int place, Members members) {
+    SimGossiper(Environment around, int place, Members members) {
         this.around = around;
         this.place = place;
         this.members = members;
@@ -94,7 +94,7 @@ final class SimGossiper {
     }
 
     GossipTable table() {
-        return machine == null ? GossipTable.ofNobody(members.count()) : machine.table();
+        return machine == null ? GossipTable.empty(members.count()) : machine.table();
     }
 
     /// Returns the time that this node's clock showed at `nanos` of virtual time.
@@ -111,7 +111,7 @@ final class SimGossiper {
         GossipMachine started = new GossipMachine(
                 new GossipMachine.Identity(nodeAt(place), boot),
                 members,
-                GossipTable.ofNobody(members.count()),
+                GossipTable.empty(members.count()),
                 around.settings(),
                 random.split());
         machine = started;
@@ -131,7 +131,7 @@ final class SimGossiper {
 
     void receive(int from, byte[] bytes) {
         if (machine != null) {
-            take(new GossipInput.Told(nodeAt(from), GossipBytes.read(bytes)));
+            take(new GossipInput.Received(nodeAt(from), GossipBytes.read(bytes)));
         }
     }
 

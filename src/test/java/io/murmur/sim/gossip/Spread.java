@@ -77,7 +77,7 @@ final class Spread {
         this.conditions = new NodeCondition[plan.nodes()];
         Arrays.fill(conditions, new NodeCondition(1, 1, 0, 0, 0, 0));
         this.missingReports = new int[plan.nodes()];
-        GossipTable all = GossipTable.ofNobody(plan.nodes());
+        GossipTable all = GossipTable.empty(plan.nodes());
         for (NodeId id : ids) {
             Report report = new Report(id, Version.ofBoot(BOOT).next(), conditions[0], List.of());
             all = all.with(new DatedReport(report, 0));
@@ -232,7 +232,7 @@ final class Spread {
             return;
         }
         // The message is passed on without decoding it, so that all nodes share one object for each report.
-        GossipInput told = new GossipInput.Told(members.at(from), message);
+        GossipInput told = new GossipInput.Received(members.at(from), message);
         world.after(random.nextLong(DELAY_NANOS), () -> happen(to, () -> take(to, told)));
     }
 }

@@ -66,12 +66,12 @@ public final class MembershipSimulation {
     private final List<SimMember> members = new ArrayList<>();
     private final TreeSet<Integer> dead = new TreeSet<>();
     private final List<String> violations = new ArrayList<>();
-    private final @Nullable EndsAreNotEarly ends;
+    private final @Nullable ValuesDoNotExpireEarly ends;
     private final Safeguards safeguards;
     /// A second process on a copy of the data directory of a node that runs; null if there is none.
     private @Nullable SimMember clone;
 
-    private MembershipSimulation(long seed, @Nullable EndsAreNotEarly ends, boolean isCalm, Safeguards safeguards) {
+    private MembershipSimulation(long seed, @Nullable ValuesDoNotExpireEarly ends, boolean isCalm, Safeguards safeguards) {
         this.seed = seed;
         this.ends = ends;
         this.safeguards = safeguards;
@@ -95,7 +95,7 @@ public final class MembershipSimulation {
     }
 
     /// Runs `seed` with all clocks right but one, and checks regularly when values would expire.
-    static Result runWithOneWrongClock(long seed, EndsAreNotEarly ends) {
+    static Result runWithOneWrongClock(long seed, ValuesDoNotExpireEarly ends) {
         return new MembershipSimulation(seed, ends, false, Safeguards.ALL).run();
     }
 
@@ -241,7 +241,7 @@ public final class MembershipSimulation {
         return some.get(random.nextInt(some.size()));
     }
 
-    private void checkExpiries(EndsAreNotEarly checker) {
+    private void checkExpiries(ValuesDoNotExpireEarly checker) {
         long late = options.latePercent() + options.pauses() > 0 ? LATE_MILLIS + TIME_MILLIS : TIME_MILLIS;
         members.stream()
                 .filter(SimMember::isServing)

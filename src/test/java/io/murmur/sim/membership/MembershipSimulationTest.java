@@ -32,7 +32,7 @@ class MembershipSimulationTest {
 
     @Test
     void oneWrongClockExpiresNoValueEarly() {
-        var checker = new EndsAreNotEarly(SimMember::time);
+        var checker = new ValuesDoNotExpireEarly(SimMember::time);
         Long one = Long.getLong("murmur.seed");
         LongStream seeds = one == null ? LongStream.range(0, SEEDS).parallel() : LongStream.of(one);
         var broken = seeds.mapToObj(seed -> MembershipSimulation.runWithOneWrongClock(seed, checker))
@@ -43,8 +43,8 @@ class MembershipSimulationTest {
 
     /// The checker must notice when nodes use their own clocks for expiry.
     @Test
-    void noticesEarlyExpiryByOwnClocks() {
-        var checker = new EndsAreNotEarly(member -> TimeOfDay.own(member.now()));
+    void detectsEarlyExpiryWhenNodesUseOwnClocks() {
+        var checker = new ValuesDoNotExpireEarly(member -> TimeOfDay.own(member.now()));
         long caught = LongStream.range(0, 20)
                 .filter(seed -> !MembershipSimulation.runWithOneWrongClock(seed, checker)
                         .violations()
@@ -54,7 +54,7 @@ class MembershipSimulationTest {
     }
 
     @Test
-    void theCloneOfARunningNodeNeverAnswers() {
+    void cloneOfRunningNodeNeverServes() {
         LongStream.range(0, 200)
                 .mapToObj(seed -> MembershipSimulation.runWithClone(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
@@ -63,7 +63,7 @@ class MembershipSimulationTest {
     }
 
     @Test
-    void noticesACloneThatNobodyHasConfirmed() {
+    void detectsCloneThatServesWithoutConfirmedStart() {
         Safeguards without = Safeguards.without(Safeguard.CONFIRM_START);
         for (long seed = 0; seed < 10; seed++) {
             assertFalse(

@@ -73,7 +73,7 @@ final class CommitCalls {
 
     /// Returns the elements of an array reply, or null for any other outcome.
     static @Nullable List<Reply> elementsOf(Outcome outcome) {
-        return outcome instanceof Outcome.Answered(_, Reply.Listing(var elements)) ? elements : null;
+        return outcome instanceof Outcome.Answered(_, Reply.Array(var elements)) ? elements : null;
     }
 
     /// Returns a script that runs a command on a key without declaring that key. The script declares another key,
@@ -123,15 +123,15 @@ final class CommitCalls {
 
     void watch(String key, Runnable otherwise, Consumer<GroupMessage.Watched> then) {
         ask(Request.of("WATCH", key), otherwise, versions -> {
-            Reply version = ((Reply.Listing) versions).elements().getFirst();
-            then.accept(new GroupMessage.Watched(Key.of(key), ((Reply.Whole) version).value()));
+            Reply version = ((Reply.Array) versions).elements().getFirst();
+            then.accept(new GroupMessage.Watched(Key.of(key), ((Reply.Int) version).value()));
         });
     }
 
     /// Sends one command, or several between `MULTI` and `EXEC`.
     void send(List<Request> commands, List<GroupMessage.Watched> watched, Consumer<Outcome> then) {
         Map<Key, GroupId> places = new LinkedHashMap<>();
-        List<CrossGroup.Keyed> keyed = new ArrayList<>();
+        List<CrossGroup.KeyedCommand> keyed = new ArrayList<>();
         for (Request command : commands) {
             List<Key> keys = IntStream.range(1, command.size())
                     .mapToObj(command::text)
@@ -139,7 +139,7 @@ final class CommitCalls {
                     .map(word -> Key.in(database, word.getBytes(StandardCharsets.UTF_8)))
                     .toList();
             keys.forEach(key -> places.put(key, groupOf(nameOf(key))));
-            keyed.add(new CrossGroup.Keyed(command, keys));
+            keyed.add(new CrossGroup.KeyedCommand(command, keys));
         }
         watched.forEach(one -> places.put(one.key(), groupOf(one.key().toString())));
         boolean isExec = commands.size() > 1;
@@ -168,7 +168,7 @@ final class CommitCalls {
         workload.waits(id, new RaftWaiter() {
             @Override
             public void answered(long answered, Reply reply) {
-                boolean isRefused = reply.equals(Replies.NO_LISTING)
+                boolean isRefused = reply.equals(Replies.NULL_ARRAY)
                         || (reply instanceof Reply.Failure(var code, _) && NOT_EXECUTED.contains(code));
                 simulation.verdicts.add(ACROSS, operation instanceof CrossGroup && !isRefused ? 1 : 0);
                 end(id, isRefused ? new Outcome.Refused() : new Outcome.Answered(world.nanos(), reply));

@@ -82,7 +82,7 @@ final class CommitFlush implements FlushCoordinator.Host {
         }
         calls.ask(CommitCalls.command("MGET", KEYS), then, values -> {
             simulation.verdicts.add(FLUSHES, 1);
-            if (((Reply.Listing) values).elements().contains(Reply.bulk(value))) {
+            if (((Reply.Array) values).elements().contains(Reply.bulk(value))) {
                 simulation.violations.add("after a flush of " + value + ", the keys hold " + values);
             }
             then.run();

@@ -72,7 +72,7 @@ final class CommitLists {
             Set<String> required = new TreeSet<>(acknowledged);
             calls.send(LISTS.stream().map(CommitLists::read).toList(), List.of(), outcome -> {
                 if (outcome instanceof Outcome.Answered(_, var reply) && isIntact(reply)) {
-                    judgeElements(((Reply.Listing) reply).elements(), required);
+                    judgeElements(((Reply.Array) reply).elements(), required);
                 }
                 then.run();
             });
@@ -116,13 +116,13 @@ final class CommitLists {
             simulation.violations.add("a command on a list has failed: " + failure.text());
             return false;
         }
-        return !(reply instanceof Reply.Listing(var elements))
+        return !(reply instanceof Reply.Array(var elements))
                 || elements.stream().allMatch(this::isIntact);
     }
 
     private void judgeElements(List<Reply> lists, Set<String> required) {
         List<String> found = lists.stream()
-                .flatMap(list -> ((Reply.Listing) list).elements().stream())
+                .flatMap(list -> ((Reply.Array) list).elements().stream())
                 .map(element -> element.toString().replace(PADDING, ""))
                 .sorted()
                 .toList();
@@ -142,7 +142,7 @@ final class CommitLists {
             simulation.violations.add("a list is broken: " + broken);
             return;
         }
-        if (isIntact(new Reply.Listing(lists))) {
+        if (isIntact(new Reply.Array(lists))) {
             judgeElements(lists, acknowledged);
         }
     }

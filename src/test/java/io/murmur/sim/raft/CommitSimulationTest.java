@@ -22,7 +22,7 @@ final class CommitSimulationTest {
     private static final int SEEDS_TO_NOTICE = 200;
 
     @Test
-    void keepsItsPromisesUnderFaults() {
+    void keepsGuaranteesUnderFaults() {
         RaftSeeds.WITH_TRANSACTIONS.check();
     }
 
@@ -40,7 +40,7 @@ final class CommitSimulationTest {
     /// client must not be told that the transaction was not executed.
     @ParameterizedTest
     @ValueSource(longs = {464, 474})
-    void doesNotDenyTransactionThatOperatorHasCommitted(long seed) {
+    void doesNotReportAbortOfTransactionThatOperatorCommitted(long seed) {
         assertEquals(
                 List.of(),
                 ShardSimulation.runWithTransactions(seed, Safeguards.ALL).violations());
@@ -65,7 +65,7 @@ final class CommitSimulationTest {
         "FLUSH_HOLDS_TRANSACTIONS, 0",
         "PROVE_ABORT, 464"
     })
-    void noticesWhenSafeguardIsOff(Safeguard off, long first) {
+    void detectsDisabledSafeguard(Safeguard off, long first) {
         assertTrue(LongStream.range(first, first + SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.runWithTransactions(seed, Safeguards.without(off))
                         .violations()

@@ -226,7 +226,7 @@ final class CommitStrings {
                 record(
                         increments,
                         sent,
-                        isDone ? new Outcome.Answered(world.nanos(), new Reply.Listing(balances)) : outcome);
+                        isDone ? new Outcome.Answered(world.nanos(), new Reply.Array(balances)) : outcome);
                 then.run();
             });
         }

@@ -89,7 +89,7 @@ final class CommitWaits {
         String filled = queues.get(random.nextInt(2));
         calls.ask(Request.of("BLPOP", queues.get(0), queues.get(1), "0"), () -> {}, reply -> {
             simulation.verdicts.add(POPS, 1);
-            if (!reply.equals(Reply.listing(Reply.bulk(filled), Reply.bulk("job")))) {
+            if (!reply.equals(Reply.array(Reply.bulk(filled), Reply.bulk("job")))) {
                 simulation.violations.add("a pop that waited for " + filled + " has got " + reply);
             }
         });

@@ -20,14 +20,14 @@ final class PaxosSimulationTest {
     private static final int SEEDS_TO_NOTICE = 200;
 
     @Test
-    void keepsItsPromisesUnderFaults() {
+    void keepsGuaranteesUnderFaults() {
         RaftSeeds.WITH_PAXOS.check();
     }
 
     /// Shows that the checkers work. `PaxosSafeguardsTest` covers all safeguards.
     @ParameterizedTest
     @EnumSource(names = {"READ_FROM_MAJORITY", "KEEP_PROMISE", "REMEMBER_RESULTS", "FENCE_AFTER_TIMEOUT", "EXCHANGE"})
-    void noticesWhenSafeguardIsOff(Safeguard off) {
+    void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.runWithPaxos(seed, Safeguards.without(off))
                         .violations()

@@ -131,7 +131,7 @@ final class PaxosWorkload {
             if (outcome instanceof Outcome.Answered(var nanos, var reply)) {
                 calls.judged(POPS, 1);
                 popped = new Outcome.Answered(
-                        nanos, reply instanceof Reply.Listing(var both) ? both.getLast() : Replies.NULL);
+                        nanos, reply instanceof Reply.Array(var both) ? both.getLast() : Replies.NULL);
             }
             record(Request.of("LPOP", QUEUE), sent, popped);
             next.run();
@@ -143,7 +143,7 @@ final class PaxosWorkload {
         long sent = world.nanos();
         long id = calls.nextNumber();
         send(node, new GroupRequest(id, id, 0, new GroupOperation.ListKeys(0, 1_000, 0)), outcome -> {
-            if (outcome instanceof Outcome.Answered(var nanos, Reply.Listing(var page))) {
+            if (outcome instanceof Outcome.Answered(var nanos, Reply.Array(var page))) {
                 calls.judged(LISTINGS, 1);
                 for (String key : LISTED) {
                     Reply exists =
@@ -159,7 +159,7 @@ final class PaxosWorkload {
     private void lock(int node, String owner, Runnable next) {
         long sent = world.nanos();
         send(node, request(Request.of("KV.LOCK", EXPIRING + "lock", owner, "50")), outcome -> {
-            if (outcome instanceof Outcome.Answered(var nanos, Reply.Whole(var token))) {
+            if (outcome instanceof Outcome.Answered(var nanos, Reply.Int(var token))) {
                 judge(new Grant(sent, nanos, token));
             }
             next.run();

@@ -67,14 +67,14 @@ final class RaftCounter implements RaftWaiter {
         }
         if (isWatching) {
             isWatching = false;
-            version = ((Reply.Whole) ((Reply.Listing) reply).elements().getFirst()).value();
+            version = ((Reply.Int) ((Reply.Array) reply).elements().getFirst()).value();
             send(false, List.of(), "GET", KEY);
         } else if (!isWriting) {
             isWriting = true;
             long next = reply.equals(Replies.NULL) ? 1 : 1 + Long.parseLong(reply.toString());
             send(true, List.of(new Watched(Key.of(KEY), version)), "SET", KEY, Long.toString(next));
         } else {
-            counted += reply.equals(Replies.NO_LISTING) ? 0 : 1;
+            counted += reply.equals(Replies.NULL_ARRAY) ? 0 : 1;
             again();
         }
     }

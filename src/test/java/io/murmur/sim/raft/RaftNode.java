@@ -25,7 +25,7 @@ import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -148,7 +148,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 ENGINE,
                 table,
                 disk.settled(),
-                new GroupSettings(1 << 24, Surroundings.ALONE, simulation.safeguards()),
+                new GroupSettings(1 << 24, CommandEnvironment.STANDALONE, simulation.safeguards()),
                 random.split());
     }
 
@@ -324,10 +324,10 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 case Message _ when replica == null -> {}
                 case RaftMessage raft -> replica().receive(members.get(from), raft, this);
                 case GroupMessage.Submit submit -> replica().submit(submit, this);
-                case GroupMessage.Seek _ -> replica().seek(members.get(from), this);
-                case GroupMessage.AskRows ask -> replica().supply(members.get(from), ask, this);
+                case GroupMessage.AskLeader _ -> replica().handleLeaderQuery(members.get(from), this);
+                case GroupMessage.AskRows ask -> replica().handleSnapshotRequest(members.get(from), ask, this);
                 case GroupMessage.Page page -> {
-                    replica().take(page, this);
+                    replica().applySnapshotPage(page, this);
                     checkpoint();
                 }
                 default -> throw new InvariantViolation("nobody takes " + message);

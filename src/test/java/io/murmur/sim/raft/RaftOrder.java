@@ -1,7 +1,7 @@
 package io.murmur.sim.raft;
 
 import io.murmur.consensus.group.GroupMessage.Answered;
-import io.murmur.consensus.group.GroupMessage.Name;
+import io.murmur.consensus.group.GroupMessage.AttemptId;
 import io.murmur.consensus.group.GroupMessage.Submit;
 import io.murmur.consensus.group.GroupOperation;
 import io.murmur.consensus.group.GroupRequest;
@@ -33,7 +33,7 @@ final class RaftOrder {
     private final long reader;
     private final long writer;
     private final String rising;
-    private @Nullable Name unlucky;
+    private @Nullable AttemptId unlucky;
     private int openReads;
     private long lastRead;
     private long written;
@@ -82,9 +82,9 @@ final class RaftOrder {
                 workload.world().after(10 * World.MILLI, send);
                 return true;
             }
-            unlucky = random.nextInt(8) == 0 ? submit.name() : null;
+            unlucky = random.nextInt(8) == 0 ? submit.attemptId() : null;
         }
-        return message instanceof Answered answered && answered.name().equals(unlucky);
+        return message instanceof Answered answered && answered.attemptId().equals(unlucky);
     }
 
     private void raise() {
@@ -144,7 +144,7 @@ final class RaftOrder {
     }
 
     private static long numberIn(Reply reply) {
-        if (reply instanceof Reply.Whole(var number)) {
+        if (reply instanceof Reply.Int(var number)) {
             return number;
         }
         return reply.equals(Replies.NULL) ? 0 : Long.parseLong(reply.toString());

@@ -77,7 +77,7 @@ final class RaftQueue {
                 id,
                 reply -> {
                     unknown--;
-                    if (!reply.equals(Replies.NO_LISTING)) {
+                    if (!reply.equals(Replies.NULL_ARRAY)) {
                         received.add(reply.toString().strip());
                     }
                 },

@@ -22,14 +22,14 @@ class RaftSimulationTest {
     private static final int SEEDS_TO_NOTICE = 100;
 
     @Test
-    void keepsItsPromisesUnderFaults() {
+    void keepsGuaranteesUnderFaults() {
         RaftSeeds.WITHOUT_SHARD.check();
     }
 
     /// In these seeds, replaying the log ended a suspension of the replica that had begun later.
     @ParameterizedTest
     @ValueSource(longs = {180_853, 202_599})
-    void keepsItsPromisesInSeedsThatOnceBrokeThem(long seed) {
+    void keepsGuaranteesInSeedsThatOnceFailed(long seed) {
         assertEquals(List.of(), RaftSimulation.run(seed, Safeguards.ALL).violations());
     }
 
@@ -45,7 +45,7 @@ class RaftSimulationTest {
     /// Switches off two safeguards, because within one term either of them is enough. `LateCommandsTest` shows why
     /// both are needed.
     @Test
-    void noticesWhenAResentCommandIsOvertaken() {
+    void detectsResentCommandThatIsOvertaken() {
         Safeguards off = Safeguards.without(Safeguard.RUN_ONCE_PER_TERM, Safeguard.LOG_BEHIND_RESENT);
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .mapToObj(seed -> RaftSimulation.run(seed, off))
@@ -57,7 +57,7 @@ class RaftSimulationTest {
     @EnumSource(
             value = Safeguard.class,
             names = {"REMEMBER_RESULTS", "KEEP_ORDER_OF_CONNECTION", "LOG_EARLIER_ANSWERS"})
-    void noticesWhenSafeguardIsOff(Safeguard off) {
+    void detectsDisabledSafeguard(Safeguard off) {
         boolean isCaught = LongStream.range(0, SEEDS_TO_NOTICE)
                 .parallel()
                 .anyMatch(seed -> !RaftSimulation.run(seed, Safeguards.without(off))

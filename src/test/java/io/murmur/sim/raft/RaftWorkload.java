@@ -177,7 +177,7 @@ final class RaftWorkload {
             Reply told = ((Outcome.Answered) operation.outcome()).answer();
             for (int i = 0; i < operation.commands().size(); i++) {
                 Reply one = operation.isTransaction()
-                        ? ((Reply.Listing) told).elements().get(i)
+                        ? ((Reply.Array) told).elements().get(i)
                         : told;
                 judgeOrder(operation.commands().get(i), one, stored);
             }

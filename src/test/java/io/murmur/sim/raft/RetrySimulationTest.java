@@ -18,13 +18,13 @@ final class RetrySimulationTest {
     private static final int SEEDS_TO_NOTICE = 20;
 
     @Test
-    void keepsItsPromisesUnderFaults() {
+    void keepsGuaranteesUnderFaults() {
         RaftSeeds.WITH_RETRIES.check();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"REFUSE_SUPERSEDED", "REMEMBER_WITHOUT_EFFECT"})
-    void noticesWhenSafeguardIsOff(Safeguard off) {
+    void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.runWithRetries(seed, Safeguards.without(off))
                         .violations()

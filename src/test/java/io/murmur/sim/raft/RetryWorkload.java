@@ -109,8 +109,8 @@ final class RetryWorkload {
     }
 
     private void execute(Append append, Consumer<Outcome> then) {
-        List<CrossGroup.Keyed> commands = append.keys().stream()
-                .map(key -> new CrossGroup.Keyed(Request.of("APPEND", key, append.text()), List.of(Key.of(key))))
+        List<CrossGroup.KeyedCommand> commands = append.keys().stream()
+                .map(key -> new CrossGroup.KeyedCommand(Request.of("APPEND", key, append.text()), List.of(Key.of(key))))
                 .toList();
         Map<Key, GroupId> places = new LinkedHashMap<>();
         append.keys().forEach(key -> places.put(Key.of(key), calls.groupOf(key)));
@@ -118,7 +118,7 @@ final class RetryWorkload {
                 ? new GroupOperation.Command(
                         append.id().wrap(commands.getFirst().command()))
                 : new CrossGroup(protocol, commands, true, List.of(), places, false, false)
-                        .under(append.id(), groupOf(append));
+                        .asSequenced(append.id(), groupOf(append));
         calls.send(groupOf(append), operation, then);
     }
 
@@ -151,7 +151,7 @@ final class RetryWorkload {
                 judge(
                         append.text(),
                         append.keys().get(i),
-                        reply instanceof Reply.Listing(var all) ? all.get(i) : reply);
+                        reply instanceof Reply.Array(var all) ? all.get(i) : reply);
             }
         });
     }

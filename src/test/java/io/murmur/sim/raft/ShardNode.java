@@ -15,7 +15,7 @@ import io.murmur.consensus.paxos.PaxosSettings;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
-import io.murmur.engine.keyspace.Surroundings;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.log.LogSettings;
@@ -34,7 +34,7 @@ import io.murmur.shard.ShardClients;
 import io.murmur.shard.ShardContext;
 import io.murmur.shard.ShardLinks;
 import io.murmur.shard.ShardSettings;
-import io.murmur.shard.ShardSupplies;
+import io.murmur.shard.ShardDependencies;
 import io.murmur.shard.paxos.PaxosProtocol;
 import io.murmur.shard.paxos.PaxosStatistics;
 import io.murmur.shard.raft.RaftFigures;
@@ -124,7 +124,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         // The nodes' estimates of the majority's time differ by this offset.
         long clockOffMillis = random.nextLong(-200, 200);
         var names = new RaftNames(_ -> "all", NodeId::toString);
-        var supplies = new ShardSupplies(
+        var supplies = new ShardDependencies(
                 self,
                 simulation.groupsOf(steward == null ? null : steward.formed()),
                 view -> List.of(
@@ -311,8 +311,8 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     }
 
     @Override
-    public Surroundings surroundingsOf(GroupId group) {
-        return new Surroundings() {
+    public CommandEnvironment surroundingsOf(GroupId group) {
+        return new CommandEnvironment() {
             @Override
             public boolean holds(Key key) {
                 return !simulation.hasTransactions() || CommitCalls.mayBeIn(key, group, simulation.groups);

@@ -20,7 +20,7 @@ final class ShardSimulationTest {
     private static final int SEEDS_TO_NOTICE = 30;
 
     @Test
-    void keepsItsPromisesUnderFaults() {
+    void keepsGuaranteesUnderFaults() {
         RaftSeeds.ON_SHARDS.check();
     }
 
@@ -33,7 +33,7 @@ final class ShardSimulationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"APPEND_IS_SYNCED", "REMEMBER_RESULTS", "RELEASE_AFTER_FLUSH"})
-    void noticesWhenSafeguardIsOff(Safeguard off) {
+    void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.run(seed, Safeguards.without(off))
                         .violations()

@@ -165,12 +165,12 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public void belongTo(long incarnation) {
+    public void setIncarnation(long incarnation) {
         apply(true, into -> into.incarnation = incarnation);
     }
 
     @Override
-    public void followRecords(long earlier) {
+    public void setEarlierRecords(long earlier) {
         apply(true, into -> into.earlierRecords = earlier);
     }
 
@@ -201,19 +201,19 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public Ended endedBy(GroupId group, ExpiryMark from, long wallMillis, int limit, EndJudge judge) {
+    public ExpiredKeys expiredBy(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge) {
         List<Key> due = new ArrayList<>();
         long next = Item.NEVER;
         for (Map.Entry<Key, Row> row : table.of(group).entrySet()) {
             long end = row.getValue().item().dueAt();
-            End meaning =
-                    end < from.millis() ? End.GONE : end > wallMillis ? End.CHANGING : judge.judge(row.getKey(), end);
-            next = meaning == End.GONE ? next : Math.min(next, end);
-            if (meaning == End.DUE) {
+            ExpiryStatus meaning =
+                    end < from.millis() ? ExpiryStatus.GONE : end > wallMillis ? ExpiryStatus.CHANGING : judge.judge(row.getKey(), end);
+            next = meaning == ExpiryStatus.GONE ? next : Math.min(next, end);
+            if (meaning == ExpiryStatus.DUE) {
                 due.add(row.getKey());
             }
         }
-        return new Ended(due.subList(0, Math.min(limit, due.size())), ExpiryMark.at(next), due.size() > limit);
+        return new ExpiredKeys(due.subList(0, Math.min(limit, due.size())), ExpiryMark.at(next), due.size() > limit);
     }
 
     @Override

@@ -259,7 +259,7 @@ class CorruptDataDirectoryTest {
         }
         Opening.Refused refused = dataDirectories.refused(data);
         assertEquals(Opening.Reason.UNKNOWN_FORMAT, refused.reason());
-        assertTrue(refused.sentence().contains("database has format 99, this version knows format 1"));
+        assertTrue(refused.message().contains("database has format 99, this version knows format 1"));
     }
 
     private static void overwrite(Database database, Family family, byte[] key, byte[] row) throws IOException {

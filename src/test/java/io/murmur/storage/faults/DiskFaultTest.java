@@ -47,7 +47,7 @@ class DiskFaultTest {
     }
 
     @Test
-    void stopsForGoodWhenTheSyncOfTheLogFails() throws Exception {
+    void stopsPermanentlyWhenLogSyncFails() throws Exception {
         DiskFaults faults = new DiskFaults(folder);
         try (DataDirectoryProcess process = new DataDirectoryProcess(data, faults.environment())) {
             assertEquals("open", process.greeting());
@@ -134,7 +134,7 @@ class DiskFaultTest {
                     second.greeting().startsWith("LOCKED: another process uses the data directory"), second.greeting());
             Opening.Refused refused = dataDirectories.refused(data);
             assertEquals(Opening.Reason.LOCKED, refused.reason());
-            assertTrue(refused.sentence().contains(data.toString()), refused.sentence());
+            assertTrue(refused.message().contains(data.toString()), refused.message());
             assertEquals("10", process.tell("write 10 0"));
         }
         assertNextStartHoldsAtLeast(10, 10);

@@ -71,7 +71,7 @@ class FullDiskTest {
     }
 
     @Test
-    void refusesOnlyWritesAndOnlyUntilThereIsRoom() throws Exception {
+    void refusesOnlyWritesAndOnlyUntilSpaceIsFree() throws Exception {
         StorageSettings settings = new StorageSettings(16 * MIB, 8 * MIB, 24 * MIB, RESERVE, 1024);
         Opening opening =
                 DataDirectory.open(disk.resolve("data"), settings, false, new SplittableRandom(1), failures::add);

@@ -123,7 +123,7 @@ class RecordedPowerCutTest {
             throw new IllegalStateException(failure);
         });
         if (opening instanceof Opening.Refused refused) {
-            return refused.sentence();
+            return refused.message();
         }
         try (DataDirectory dataDirectory = ((Opening.Opened) opening).dataDirectory()) {
             String held = workload.held(dataDirectory).toString();

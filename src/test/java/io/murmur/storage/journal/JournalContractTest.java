@@ -66,7 +66,7 @@ class JournalContractTest {
     }
 
     @Test
-    void replaysWhatRangeAndLimitAllow() {
+    void replaysWithinRangeAndLimit() {
         writeNumbered("a", 1, 10);
         writeNumbered("b", 1, 3);
         assertEquals(numbers(3, 10), replay("a", 3, Long.MAX_VALUE, Long.MAX_VALUE));

@@ -69,7 +69,7 @@ class PersistentActorsTest {
     }
 
     @Test
-    void recoversFromASnapshotAndTheEventsBehindIt() throws Exception {
+    void recoversFromSnapshotAndLaterEvents() throws Exception {
         ActorRef recorder = recovered(List.of(), 0);
         persist(recorder, "one", "two");
         takeSnapshot(recorder);

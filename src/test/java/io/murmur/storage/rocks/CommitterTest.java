@@ -144,7 +144,7 @@ class CommitterTest {
     }
 
     @Test
-    void refusesWritesOnlyWhileThereIsNoRoom() throws Exception {
+    void refusesWritesOnlyWhileDiskIsFull() throws Exception {
         room.set(10);
         writer.release(100);
         CompletableFuture<Void> refused = committer.submit(request());
@@ -193,7 +193,7 @@ class CommitterTest {
     private static WriteRequest request(boolean sync) {
         WriteOperations operations = new WriteOperations(64);
         operations.put(Family.OBJECTS, new byte[] {1, 2, 3}, new byte[20]);
-        return WriteRequest.of(operations, ChainPlaces.NONE, sync);
+        return WriteRequest.of(operations, ChainOffsets.NONE, sync);
     }
 
     private static int countOf(byte[] batch) {

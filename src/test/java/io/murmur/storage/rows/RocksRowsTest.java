@@ -18,7 +18,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.NativeLibrary;
-import io.murmur.storage.rows.StoredRows.End;
+import io.murmur.storage.rows.StoredRows.ExpiryStatus;
 import io.murmur.storage.rows.StoredRows.ExpiryMark;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ final class RocksRowsTest {
             WantedRows first = new WantedRows(null, 7, databases);
             for (List<KeyedRow> page = rows.after(GROUP, first);
                     !page.isEmpty();
-                    page = rows.after(GROUP, first.behind(page.getLast().key()))) {
+                    page = rows.after(GROUP, first.startingAfter(page.getLast().key()))) {
                 listed.addAll(page);
             }
             assertEquals(
@@ -172,7 +172,7 @@ final class RocksRowsTest {
 
     /// The rows fill several batches of the migration.
     @Test
-    void migratesNothingUnlessTheDiskHasRoom() throws IOException, RocksDBException {
+    void migratesNothingWithoutEnoughDiskSpace() throws IOException, RocksDBException {
         Row large = new Row(Item.text(new byte[50_000]), 1);
         BytesWriter bytes = new BytesWriter(0).varint(1);
         large.item().writeTo(bytes);
@@ -204,8 +204,8 @@ final class RocksRowsTest {
             write(rows, GROUP, all);
             ExpiryMark mark = ExpiryMark.at(0);
             for (int round = 0; round <= 10; round++) {
-                StoredRows.Ended ended =
-                        rows.endedBy(GROUP, mark, 500, 100, (key, _) -> deleted.contains(key) ? End.GONE : End.DUE);
+                StoredRows.ExpiredKeys ended =
+                        rows.expiredBy(GROUP, mark, 500, 100, (key, _) -> deleted.contains(key) ? ExpiryStatus.GONE : ExpiryStatus.DUE);
                 mark = ended.next();
                 assertEquals(round < 10 ? Value.ofOwned(ended.keys().getFirst().bytes()) : Value.EMPTY, mark.key());
                 deleted.addAll(ended.keys());

@@ -96,7 +96,7 @@ final class NodeCertificateCheckTest {
     }
 
     @Test
-    void refusesWhatOtherNodesWould() throws Exception {
+    void rejectsCertificatesThatPeersWouldReject() throws Exception {
         Certificates certificates = load(TlsMode.REQUIRED);
         openssl.issue("wrong", "root", "subjectAltName=DNS:db3.example.org,DNS:db2.example.org");
         use("wrong");
@@ -112,7 +112,7 @@ final class NodeCertificateCheckTest {
     }
 
     @Test
-    void refusesOtherPurposes() throws Exception {
+    void rejectsWrongKeyUsage() throws Exception {
         Certificates certificates = load(TlsMode.REQUIRED);
         for (String usage :
                 List.of("extendedKeyUsage=serverAuth", "extendedKeyUsage=clientAuth", "keyUsage=keyCertSign")) {
@@ -139,7 +139,7 @@ final class NodeCertificateCheckTest {
 
     /// Replaces the authority as the manual's security page describes, and then again with one step left out.
     @Test
-    void followsANewAuthority() throws Exception {
+    void supportsAuthorityRotation() throws Exception {
         Certificates certificates = load(TlsMode.REQUIRED);
         openssl.authority("next");
         openssl.issue("of-next", "next", NAMES);
@@ -162,7 +162,7 @@ final class NodeCertificateCheckTest {
     /// Clients decide which authorities they trust. A publicly issued certificate therefore does not need to chain
     /// to the authorities that sign client certificates.
     @Test
-    void judgesOnlyWhatGetsWorseForClients() throws Exception {
+    void rejectsClientFacingCertificateOnlyIfWorseThanCurrent() throws Exception {
         openssl.authority("public");
         openssl.issue("public-between", "public", AUTHORITY);
         openssl.issue("first", "public-between", "subjectAltName=DNS:shop.example.org");
@@ -180,7 +180,7 @@ final class NodeCertificateCheckTest {
     }
 
     @Test
-    void takesAnythingForAnExpiredCertificate() throws Exception {
+    void acceptsFlawedReplacementForExpiredCertificate() throws Exception {
         Certificates certificates = load(TlsMode.REQUIRED);
         openssl.issue("wrong", "root", "subjectAltName=DNS:db2.example.org");
         openssl.run(
@@ -210,7 +210,7 @@ final class NodeCertificateCheckTest {
     }
 
     @Test
-    void onlyDoubtsWhatNobodyRefuses() throws Exception {
+    void flawsAreOnlyDoubtfulIfNoPeerWouldReject() throws Exception {
         use("renewed");
         for (NodeCertificateCheck check : List.of(
                 new NodeCertificateCheck(TlsMode.OPTIONAL, HOSTS, "db2.example.org", false),

@@ -51,15 +51,15 @@ final class NodeTrustTest {
     }
 
     private String objection(@Nullable String called, String... hosts) throws IOException {
-        return String.valueOf(HOSTS.objection(issue(hosts), called));
+        return String.valueOf(HOSTS.rejectionReason(issue(hosts), called));
     }
 
     @Test
     void acceptsHostsOfTheCluster() throws Exception {
-        assertNull(HOSTS.objection(issue("other", "db1.EXAMPLE.org"), null));
-        assertNull(HOSTS.objection(issue("*.example.org"), null));
-        assertNull(HOSTS.objection(issue("10.0.0.3"), null));
-        assertNull(HOSTS.objection(issue("db2.example.org"), "DB2.example.org"));
+        assertNull(HOSTS.rejectionReason(issue("other", "db1.EXAMPLE.org"), null));
+        assertNull(HOSTS.rejectionReason(issue("*.example.org"), null));
+        assertNull(HOSTS.rejectionReason(issue("10.0.0.3"), null));
+        assertNull(HOSTS.rejectionReason(issue("db2.example.org"), "DB2.example.org"));
     }
 
     @Test
@@ -73,7 +73,7 @@ final class NodeTrustTest {
     }
 
     @Test
-    void expectsTheHostThatWasCalled() throws Exception {
+    void requiresCertificateToMatchDialedHost() throws Exception {
         assertTrue(objection("db2.example.org", "db1.example.org").contains("not for db2.example.org"));
         // The dialed host is another form of a configured name, so it is unknown which node is there.
         assertEquals("null", objection("db2", "db1.example.org"));
@@ -96,7 +96,7 @@ final class NodeTrustTest {
     }
 
     @Test
-    void saysWhatToDoAboutARefusedCertificate() throws Exception {
+    void explainsHowToFixRejectedCertificate() throws Exception {
         X509Certificate expired = read(authority.expired("old", "10.0.0.3"));
         assertTrue(refusal(expired).startsWith("The certificate of CN=old expired at "));
         TestCertificates other = new TestCertificates(Files.createDirectory(folder.resolve("other")));

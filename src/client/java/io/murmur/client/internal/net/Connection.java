@@ -70,7 +70,7 @@ public final class Connection {
     private final Link link;
     private final Listener listener;
     private final List<Command> handshake;
-    private final boolean asksTracking;
+    private final boolean requestsTracking;
     private final long createdNanos = System.nanoTime();
     private final long connectNanos;
     private final List<Attempt> waiting = new ArrayList<>();
@@ -82,15 +82,15 @@ public final class Connection {
     private long pingNanos;
     private volatile boolean isTracking;
     private volatile boolean isClosed;
-    private volatile long heardNanos = System.nanoTime();
+    private volatile long lastReceivedNanos = System.nanoTime();
 
     Connection(Link link, ConnectionSettings settings, Listener listener) {
         this.link = link;
         this.listener = listener;
         this.connectNanos = TimeUnit.MILLISECONDS.toNanos(settings.connectMillis());
-        this.asksTracking = settings.tracks() && link.lane() >= 0 && !link.isExclusive();
+        this.requestsTracking = settings.tracks() && link.connectionId() >= 0 && !link.isExclusive();
         this.handshake = new ArrayList<>(settings.handshake());
-        if (asksTracking) {
+        if (requestsTracking) {
             handshake.add(TRACKING);
         }
     }
@@ -102,7 +102,7 @@ public final class Connection {
     /// Returns whether replies from this connection may be served from the near cache. That requires that the
     /// connection tracks keys and was alive a moment ago, so that invalidations would have arrived. Thread-safe.
     public boolean isTrustedAt(long nowNanos) {
-        return isTracking && !isClosed && nowNanos - heardNanos < TRUST_NANOS;
+        return isTracking && !isClosed && nowNanos - lastReceivedNanos < TRUST_NANOS;
     }
 
     boolean isOpen() {
@@ -169,7 +169,7 @@ public final class Connection {
                 close("it has not accepted the connection in time");
             }
         } else if (first == null) {
-            if (nowNanos - heardNanos > IDLE_NANOS && !link.isExclusive()) {
+            if (nowNanos - lastReceivedNanos > IDLE_NANOS && !link.isExclusive()) {
                 pingNanos = nowNanos;
                 write(null, List.of(PING.words()));
             }
@@ -224,7 +224,7 @@ public final class Connection {
         first.replies().add(decoded.reply());
         if (!isOpen
                 && decoded.reply().type() == Reply.Type.ERROR
-                && !(asksTracking && first.replies().size() == first.count())) {
+                && !(requestsTracking && first.replies().size() == first.count())) {
             close(decoded.reply().toString());
         } else if (first.replies().size() == first.count()) {
             pending.remove();
@@ -244,7 +244,7 @@ public final class Connection {
     /// still works, but its replies are not cached.
     private void opened(Reply last) {
         isOpen = true;
-        isTracking = asksTracking && last.type() != Reply.Type.ERROR;
+        isTracking = requestsTracking && last.type() != Reply.Type.ERROR;
         waiting.forEach(attempt -> write(attempt, attempt.commands()));
         waiting.clear();
     }
@@ -268,7 +268,7 @@ public final class Connection {
             for (ReplyDecoder.Decoded next = decoder.next(in); next != null && !isClosed; next = decoder.next(in)) {
                 receive(next);
             }
-            heardNanos = nowNanos;
+            lastReceivedNanos = nowNanos;
         }
 
         @Override

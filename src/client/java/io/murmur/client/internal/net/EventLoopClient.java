@@ -62,9 +62,9 @@ public final class EventLoopClient {
     private final AtomicBoolean isDrainDue = new AtomicBoolean();
     private final CompletableFuture<Topology> first = new CompletableFuture<>();
     private volatile @Nullable Topology topology;
-    private volatile String trouble = "";
+    private volatile String lastFailure = "";
     private volatile boolean isClosed;
-    private @Nullable Connection answering;
+    private @Nullable Connection replyingConnection;
     private int ticks;
 
     /// Starts the event loop, which begins to contact the seeds.
@@ -93,14 +93,14 @@ public final class EventLoopClient {
     }
 
     /// Returns the reason why the last attempt to reach a node failed.
-    public String trouble() {
-        return trouble;
+    public String lastFailure() {
+        return lastFailure;
     }
 
     /// Returns the connection whose reply is being handled. Returns null unless it is called from the completion of
     /// the call that got this reply.
-    public @Nullable Connection answering() {
-        return loop.inEventLoop() ? answering : null;
+    public @Nullable Connection replyingConnection() {
+        return loop.inEventLoop() ? replyingConnection : null;
     }
 
     /// Passes a call to the dispatcher. The call's completion runs on the event loop, or on the calling thread if
@@ -183,7 +183,7 @@ public final class EventLoopClient {
         if (isRegular) {
             sockets.tick(nowNanos);
         }
-        trouble = dispatcher.trouble();
+        lastFailure = dispatcher.lastFailure();
         topology = dispatcher.topology();
         if (topology != null) {
             first.complete(topology);
@@ -267,9 +267,9 @@ public final class EventLoopClient {
 
         @Override
         public void answered(Connection connection, Attempt attempt, List<Reply> replies) {
-            answering = connection;
+            replyingConnection = connection;
             dispatcher.answered(attempt, replies, System.nanoTime());
-            answering = null;
+            replyingConnection = null;
         }
 
         /// Notifies the dispatcher in a later task, because the dispatcher itself may be closing the connection

@@ -68,7 +68,7 @@ final class ReplyDecoder {
             case '_' -> Reply.NULL;
             case '$', '=', '!' -> string(type, number(in, from, to), in, from - 1);
             case '*', '~', '>', '%' -> aggregate(type, number(in, from, to));
-            default -> throw foreign();
+            default -> throw notRespError();
         };
     }
 
@@ -129,11 +129,11 @@ final class ReplyDecoder {
 
     private static void require(boolean isValid) {
         if (!isValid) {
-            throw foreign();
+            throw notRespError();
         }
     }
 
-    private static DecoderException foreign() {
+    private static DecoderException notRespError() {
         return new DecoderException("it does not speak the Redis protocol; check the port, and whether it needs TLS");
     }
 }

@@ -46,7 +46,7 @@ public final class Call {
     Link lastLink;
 
     Reply lastError = Reply.NULL;
-    String lastTrouble = "";
+    String lastFailure = "";
 
     /// Creates a call in the state Waiting.
     ///

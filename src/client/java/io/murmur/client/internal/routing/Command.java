@@ -26,7 +26,7 @@ public final class Command {
 
     /// The commands that change the state of a connection. Applications must not send them, because calls share
     /// connections.
-    private static final Set<String> OF_CONNECTIONS = Set.of(
+    private static final Set<String> STATEFUL_COMMANDS = Set.of(
             "AUTH",
             "HELLO",
             "SELECT",
@@ -111,7 +111,7 @@ public final class Command {
 
     /// Returns this command, or throws if it would change the state of a shared connection.
     public Command requireStateless() {
-        if (OF_CONNECTIONS.contains(name())) {
+        if (STATEFUL_COMMANDS.contains(name())) {
             throw new IllegalArgumentException(
                     name() + " cannot be sent as a command. Use the settings of the client, or its methods for"
                             + " transactions, sessions, subscriptions and tracing. It adds operation ids by itself");

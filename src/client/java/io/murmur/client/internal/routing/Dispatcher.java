@@ -66,8 +66,8 @@ public final class Dispatcher {
     }
 
     /// Returns the reason why the last attempt to reach a node failed.
-    public String trouble() {
-        return monitor.trouble();
+    public String lastFailure() {
+        return monitor.lastFailure();
     }
 
     /// Returns whether calls may be sent to this address.
@@ -92,7 +92,7 @@ public final class Dispatcher {
         for (Call call : List.copyOf(calls)) {
             advance(call, nowNanos);
         }
-        for (Attempt first : openAttempts.firsts()) {
+        for (Attempt first : openAttempts.oldestPerConnection()) {
             long waitedNanos = nowNanos - first.waitingSinceNanos;
             if (waitedNanos > silenceNanos && isStuck(first, waitedNanos)) {
                 first.waitingSinceNanos = nowNanos;
@@ -118,7 +118,7 @@ public final class Dispatcher {
 
     private void advance(Call call, long nowNanos) {
         if (nowNanos - call.deadlineNanos >= 0) {
-            giveUp(call, "the timeout has passed");
+            abandon(call, "the timeout has passed");
         } else if (call.open.isEmpty() && nowNanos - call.dueNanos >= 0) {
             if (!attempt(call, nowNanos) && !call.tried.isEmpty()) {
                 long pause = PAUSE_NANOS_MIN << Math.min(call.pauses++, DOUBLINGS_MAX);
@@ -173,10 +173,10 @@ public final class Dispatcher {
         call.lastLink = attempt.link();
         Wire.Answer answer = Wire.answerOf(call, replies);
         if (answer.reply().type() == Reply.Type.ERROR) {
-            refused(call, attempt, answer.reply(), Wire.isAborted(call, replies), nowNanos);
+            handleError(call, attempt, answer.reply(), Wire.isAborted(call, replies), nowNanos);
             return;
         }
-        if (call.request().isRead() && call.request().lane() == Request.ANY_LANE) {
+        if (call.request().isRead() && call.request().connectionId() == Request.ANY_CONNECTION) {
             hedging.answered(nowNanos - attempt.sentNanos);
             call.open.stream()
                     .filter(other -> other.sentNanos - attempt.sentNanos < 0)
@@ -189,10 +189,10 @@ public final class Dispatcher {
     ///
     /// @param isAborted whether the node rejected a command of the transaction before it checked for earlier
     ///     attempts
-    private void refused(Call call, Attempt attempt, Reply error, boolean isAborted, long nowNanos) {
+    private void handleError(Call call, Attempt attempt, Reply error, boolean isAborted, long nowNanos) {
         String code = error.errorCode();
         call.lastError = error;
-        call.lastTrouble = attempt.link().address() + " replied " + error;
+        call.lastFailure = attempt.link().address() + " replied " + error;
         if (call.request().isTransaction() && attempt.link().isExclusive()) {
             // The node may still be queueing commands.
             transport.close(attempt.link(), "its transaction has failed");
@@ -205,14 +205,14 @@ public final class Dispatcher {
             if (!code.equals("TRYAGAIN")) {
                 avoid(attempt, nowNanos);
             }
-            monitor.doubt(nowNanos);
+            monitor.refreshTopologySoon(nowNanos);
             call.unknownReplies += code.equals(Errors.UNKNOWN) ? 1 : 0;
             retry(call, code.equals(Errors.UNKNOWN), nowNanos);
         } else if (call.mayHaveRun
                 && (call.identity().kind() != Identity.Kind.SEQUENCED
                         || isAborted
                         || Errors.BEFORE_LOOKUP.contains(code))) {
-            giveUp(call, "an earlier attempt got no reply");
+            abandon(call, "an earlier attempt got no reply");
         } else {
             boolean mayBePartial = hasRun || (isScript && !Errors.BEFORE_SCRIPT.contains(code));
             String reason = mayBePartial
@@ -242,7 +242,7 @@ public final class Dispatcher {
         Call call = attempt.call;
         if (call != null && !call.isEnded) {
             call.open.remove(attempt);
-            call.lastTrouble = attempt.link().address() + ": " + reason;
+            call.lastFailure = attempt.link().address() + ": " + reason;
             retry(call, wasSent, nowNanos);
         }
     }
@@ -254,16 +254,16 @@ public final class Dispatcher {
             // The watches are lost. Report this like a changed key, so that the transaction runs again.
             end(call, Outcome.Kind.ANSWERED, new Wire.Answer(Reply.NULL, null, null), "");
         } else if (call.mayHaveRun && kind == Identity.Kind.NONE) {
-            giveUp(call, "this command cannot be retried safely");
+            abandon(call, "this command cannot be retried safely");
         } else if (kind == Identity.Kind.LEADERLESS && call.unknownReplies >= LEADERLESS_UNKNOWN_MAX) {
-            giveUp(call, "too few replicas can tell");
+            abandon(call, "too few replicas can tell");
         } else {
             advance(call, nowNanos);
         }
     }
 
     /// Ends a call without a final reply.
-    private void giveUp(Call call, String why) {
+    private void abandon(Call call, String why) {
         call.mayHaveRun |= !call.open.isEmpty() && !call.request().isRead();
         for (Attempt attempt : call.open) {
             if (attempt.link().isExclusive()) {
@@ -272,7 +272,7 @@ public final class Dispatcher {
         }
         String last = !call.open.isEmpty()
                 ? call.open.get(0).link().address() + " has not replied"
-                : call.lastTrouble.isEmpty() ? monitor.trouble() : call.lastTrouble;
+                : call.lastFailure.isEmpty() ? monitor.lastFailure() : call.lastFailure;
         boolean mayRetry = call.mayHaveRun && call.identity().kind() != Identity.Kind.NONE;
         if (!call.mayHaveRun) {
             identities.release(call.identity());
@@ -318,12 +318,12 @@ public final class Dispatcher {
     /// Ends a call immediately, unless it has already ended.
     public void cancel(Call call, String reason) {
         if (calls.contains(call)) {
-            giveUp(call, reason);
+            abandon(call, reason);
         }
     }
 
     /// Ends all calls.
     public void close() {
-        List.copyOf(calls).forEach(call -> giveUp(call, "the client was closed"));
+        List.copyOf(calls).forEach(call -> abandon(call, "the client was closed"));
     }
 }

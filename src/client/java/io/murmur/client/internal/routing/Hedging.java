@@ -6,32 +6,32 @@ package io.murmur.client.internal.routing;
 /// nodes are slow.
 final class Hedging {
 
-    private static final int TIMES_USUAL = 4;
+    private static final int LATENCY_FACTOR = 4;
     private static final int SMOOTHING = 64;
     private static final int READS_PER_HEDGE = 10;
     private static final int CREDIT_MAX = 100 * READS_PER_HEDGE;
 
-    private final long leastNanos;
-    private long usualNanos;
+    private final long minDelayNanos;
+    private long averageLatencyNanos;
     private int credit = CREDIT_MAX;
 
-    Hedging(long leastNanos) {
-        this.leastNanos = leastNanos;
+    Hedging(long minDelayNanos) {
+        this.minDelayNanos = minDelayNanos;
     }
 
     void answered(long nanos) {
-        usualNanos += (nanos - usualNanos) / SMOOTHING;
+        averageLatencyNanos += (nanos - averageLatencyNanos) / SMOOTHING;
         credit = Math.min(CREDIT_MAX, credit + 1);
     }
 
     boolean isDue(Call call, long nowNanos) {
         Request request = call.request();
-        return leastNanos > 0
+        return minDelayNanos > 0
                 && credit >= READS_PER_HEDGE
                 && call.open.size() == 1
-                && nowNanos - call.open.get(0).sentNanos > Math.max(leastNanos, TIMES_USUAL * usualNanos)
+                && nowNanos - call.open.get(0).sentNanos > Math.max(minDelayNanos, LATENCY_FACTOR * averageLatencyNanos)
                 && request.isRead()
-                && request.lane() == Request.ANY_LANE
+                && request.connectionId() == Request.ANY_CONNECTION
                 && !request.keys().isEmpty();
     }
 

@@ -5,7 +5,7 @@ package io.murmur.client.internal.routing;
 /// A node replies to the commands of a connection in order. So the client uses separate connections for commands that
 /// may be slow, and for commands that the node would otherwise execute one at a time. Connections with ids from 0 to
 /// below [#EXCLUSIVE_FIRST] are shared by all calls.
-public record Link(Address address, int lane) {
+public record Link(Address address, int connectionId) {
 
     /// The id of the connection for health checks. It is separate so that application commands cannot delay them.
     public static final int MONITOR = -1;
@@ -17,6 +17,6 @@ public record Link(Address address, int lane) {
     public static final int EXCLUSIVE_FIRST = 1_000;
 
     public boolean isExclusive() {
-        return lane >= EXCLUSIVE_FIRST;
+        return connectionId >= EXCLUSIVE_FIRST;
     }
 }

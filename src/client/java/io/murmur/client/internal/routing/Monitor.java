@@ -35,7 +35,7 @@ final class Monitor {
     private long topologyDueNanos;
     private long tickNanos;
     private int turn;
-    private String trouble = "no node has answered yet";
+    private String lastFailure = "no node has answered yet";
 
     Monitor(RoutingSettings settings, Transport transport, long nowNanos) {
         this.settings = settings;
@@ -60,8 +60,8 @@ final class Monitor {
     }
 
     /// Returns the reason why the last probe or connection failed.
-    String trouble() {
-        return trouble;
+    String lastFailure() {
+        return lastFailure;
     }
 
     /// Returns whether the majority cannot reach the member at this address, or no member has this address any
@@ -69,7 +69,7 @@ final class Monitor {
     boolean isCutOff(Address address) {
         return !peers.containsKey(address)
                 || (topology != null
-                        && topology.isOfMajority()
+                        && topology.reachesMajority()
                         && topology.nodes().stream()
                                 .anyMatch(node ->
                                         !node.isReachable() && node.address().equals(address)));
@@ -79,20 +79,20 @@ final class Monitor {
         // If this process was paused, replies may be waiting unread, so the silence does not count against nodes.
         boolean wasPaused = nowNanos - tickNanos > settings.silenceNanos() / 2;
         tickNanos = nowNanos;
-        followAddresses(nowNanos);
+        updatePeers(nowNanos);
         Peer asked = nowNanos - topologyDueNanos >= 0 ? nextToAsk() : null;
         topologyDueNanos = asked != null ? nowNanos + TOPOLOGY_NANOS : topologyDueNanos;
         for (Peer peer : peers.values()) {
-            peer.heardNanos = wasPaused ? nowNanos : peer.heardNanos;
+            peer.lastReplyNanos = wasPaused ? nowNanos : peer.lastReplyNanos;
             if (peer.probe != null) {
-                requireLife(peer, peer.probe, nowNanos);
+                checkProbeTimeout(peer, peer.probe, nowNanos);
             } else if (peer.equals(asked) || nowNanos - peer.probeNanos >= 0) {
                 probe(peer, !peer.isUp || peer.equals(asked), nowNanos);
             }
         }
     }
 
-    private void followAddresses(long nowNanos) {
+    private void updatePeers(long nowNanos) {
         Set<Address> wanted = new LinkedHashSet<>();
         if (topology != null) {
             topology.nodes().stream()
@@ -126,18 +126,18 @@ final class Monitor {
         transport.send(peer.probe);
     }
 
-    private void requireLife(Peer peer, Attempt probe, long nowNanos) {
-        long patience = peer.isUp ? settings.silenceNanos() : settings.connectNanos();
-        if (nowNanos - probe.sentNanos > patience && nowNanos - peer.heardNanos > patience) {
+    private void checkProbeTimeout(Peer peer, Attempt probe, long nowNanos) {
+        long timeoutNanos = peer.isUp ? settings.silenceNanos() : settings.connectNanos();
+        if (nowNanos - probe.sentNanos > timeoutNanos && nowNanos - peer.lastReplyNanos > timeoutNanos) {
             peer.isUp = false;
-            peer.heardNanos = nowNanos;
+            peer.lastReplyNanos = nowNanos;
             transport.closeAll(
-                    peer.address, "it has not answered for " + TimeUnit.NANOSECONDS.toMillis(patience) + " ms");
+                    peer.address, "it has not answered for " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms");
         }
     }
 
     /// Schedules an early refresh of the topology, because it may have changed.
-    void doubt(long nowNanos) {
+    void refreshTopologySoon(long nowNanos) {
         topologyDueNanos = nowNanos + Math.min(topologyDueNanos - nowNanos, PROBE_NANOS);
     }
 
@@ -146,7 +146,7 @@ final class Monitor {
         if (peer == null) {
             return;
         }
-        peer.heardNanos = nowNanos;
+        peer.lastReplyNanos = nowNanos;
         if (attempt.equals(peer.probe)) {
             long sample = nowNanos - attempt.sentNanos;
             peer.roundTripNanos = peer.isUp && sample > peer.roundTripNanos
@@ -154,19 +154,19 @@ final class Monitor {
                     : sample;
             peer.probe = null;
             if (peer.isAskedForTopology) {
-                peer.isUp = consider(reply, peer.address, nowNanos);
+                peer.isUp = processTopology(reply, peer.address, nowNanos);
             }
         }
     }
 
     /// Adopts the topology in a reply if it is acceptable. Returns whether the reply is from a node of this
     /// client's cluster.
-    private boolean consider(Reply reply, Address from, long nowNanos) {
+    private boolean processTopology(Reply reply, Address from, long nowNanos) {
         Topology next;
         try {
             next = Topology.of(reply);
         } catch (IllegalStateException | NumberFormatException unusable) {
-            trouble = from
+            lastFailure = from
                     + " does not answer KV.TOPOLOGY. It must be a node of a current Murmur, and the user must be"
                     + " allowed that command: " + (reply.type() == Reply.Type.ERROR ? reply : unusable.getMessage());
             return false;
@@ -175,19 +175,19 @@ final class Monitor {
         boolean isOutdated = nowNanos - acceptedNanos >= OUTDATED_NANOS;
         if (known != null && !next.cluster().equals(known.cluster())) {
             if (!isOutdated || !settings.seeds().contains(from)) {
-                trouble = from + " belongs to another cluster";
+                lastFailure = from + " belongs to another cluster";
                 return false;
             }
             peers.values().forEach(peer -> peer.isUp = false);
-        } else if (known != null && !isOutdated && (next.epoch() < known.epoch() || !next.isOfMajority())) {
-            doubt(nowNanos);
+        } else if (known != null && !isOutdated && (next.epoch() < known.epoch() || !next.reachesMajority())) {
+            refreshTopologySoon(nowNanos);
             return true;
         }
-        trouble = known == null ? "no node could be asked in time" : trouble;
+        lastFailure = known == null ? "no node could be asked in time" : lastFailure;
         topology = next;
         acceptedNanos = nowNanos;
         for (Topology.Node node : next.nodes()) {
-            if (!node.isReachable() && next.isOfMajority()) {
+            if (!node.isReachable() && next.reachesMajority()) {
                 // Subscribers on an isolated node would silently miss the messages that are published on other nodes.
                 transport.close(new Link(node.address(), Link.SUBSCRIPTIONS), "the other nodes do not reach it");
             }
@@ -198,13 +198,13 @@ final class Monitor {
     /// Handles a failed connection. Its node counts as down until it replies to a probe.
     void lost(Attempt attempt, String reason, long nowNanos) {
         Peer peer = peers.get(attempt.link().address());
-        boolean isOwnDoing = attempt.link().isExclusive() && attempt.call != null && attempt.call.isEnded;
-        if (peer == null || isOwnDoing) {
+        boolean wasClosedByClient = attempt.link().isExclusive() && attempt.call != null && attempt.call.isEnded;
+        if (peer == null || wasClosedByClient) {
             return;
         }
-        trouble = peer.address + ": " + reason;
+        lastFailure = peer.address + ": " + reason;
         if (peer.isUp) {
-            doubt(nowNanos);
+            refreshTopologySoon(nowNanos);
         }
         peer.isUp = false;
         peer.probe = attempt.equals(peer.probe) ? null : peer.probe;

@@ -32,7 +32,7 @@ final class OpenAttempts {
     }
 
     /// Returns the oldest attempt of each connection.
-    List<Attempt> firsts() {
+    List<Attempt> oldestPerConnection() {
         byLink.values().removeIf(Deque::isEmpty);
         return byLink.values().stream().map(Deque::element).toList();
     }

@@ -16,7 +16,7 @@ final class Peer {
 
     boolean isAskedForTopology;
     long probeNanos;
-    long heardNanos;
+    long lastReplyNanos;
 
     /// The estimated round-trip time. It stays close to the shortest recent sample, so that a busy node does not
     /// appear to be far away.
@@ -28,7 +28,7 @@ final class Peer {
     Peer(Address address, long nowNanos) {
         this.address = address;
         this.probeNanos = nowNanos;
-        this.heardNanos = nowNanos;
+        this.lastReplyNanos = nowNanos;
         this.avoidedUntilNanos = nowNanos;
     }
 }

@@ -6,27 +6,27 @@ import org.jspecify.annotations.Nullable;
 /// A command or transaction that the application wants to execute, with its routing options.
 ///
 /// @param commands a single command, or the commands of a transaction
-/// @param lane the connection id of a [Link], or [#ANY_LANE]
+/// @param connectionId the connection id of a [Link], or [#ANY_CONNECTION]
 /// @param watchedAt the connection on which the transaction's keys are watched, or null if no keys are watched
 /// @param session the session token, which is empty for a new session and null outside a session
 /// @param isTraced whether to ask the node for a breakdown of the latency
 public record Request(
         List<Command> commands,
         boolean isTransaction,
-        int lane,
+        int connectionId,
         @Nullable Link watchedAt,
         @Nullable String session,
         boolean isTraced) {
 
     /// The connection id that lets the dispatcher choose a shared connection.
-    public static final int ANY_LANE = Integer.MIN_VALUE;
+    public static final int ANY_CONNECTION = Integer.MIN_VALUE;
 
     /// Returns a request for a single command on a shared connection.
     public static Request of(Command command) {
-        return new Request(List.of(command), false, ANY_LANE, null, null, false);
+        return new Request(List.of(command), false, ANY_CONNECTION, null, null, false);
     }
 
-    public Request inLane(int other) {
+    public Request onConnection(int other) {
         return new Request(commands, isTransaction, other, watchedAt, session, isTraced);
     }
 

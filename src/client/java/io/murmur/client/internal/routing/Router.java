@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 final class Router {
 
     // The penalties that make up a node's cost, from the largest to the smallest. The cheapest node is chosen.
-    private static final long TROUBLED = 1L << 43;
-    private static final long NOT_IN_CHARGE = 1L << 42;
-    private static final long NO_REPLICA = 1L << 41;
-    private static final long OTHER_ZONE = 1L << 40;
-    private static final long FARTHER = 1L << 32;
+    private static final long UNHEALTHY_PENALTY = 1L << 43;
+    private static final long NOT_ORDERING_NODE_PENALTY = 1L << 42;
+    private static final long NOT_REPLICA_PENALTY = 1L << 41;
+    private static final long OTHER_ZONE_PENALTY = 1L << 40;
+    private static final long DISTANCE_PENALTY = 1L << 32;
 
-    private static final int LEADERLESS_LANE = 0;
+    private static final int LEADERLESS_CONNECTION = 0;
 
     /// The number of leaderless calls in flight at which a node gains nothing from further batching. Additional
     /// calls go to the next replica.
@@ -58,28 +58,28 @@ final class Router {
         int partition = keys.isEmpty() ? 0 : topology.partitionOf(keys.get(0));
         List<Integer> replicas =
                 keys.isEmpty() ? List.of() : topology.replicas().get(partition);
-        int inCharge = namespace == null ? -1 : inCharge(request, namespace, partition, topology);
+        int orderingNode = namespace == null ? -1 : orderingNode(request, namespace, partition, topology);
         Address best = null;
         long lowest = Long.MAX_VALUE;
         for (int index = 0; index < topology.nodes().size(); index++) {
             Topology.Node node = topology.nodes().get(index);
             Peer peer = monitor.peer(node.address());
             if (peer != null && peer.isUp && !call.tried.contains(peer.address)) {
-                int place = replicas.indexOf(index);
-                if (place >= 0 && namespace != null && namespace.isActive()) {
-                    place = placeInActive(index, peer, topology);
+                int rank = replicas.indexOf(index);
+                if (rank >= 0 && namespace != null && namespace.isActive()) {
+                    rank = rankInActive(index, peer, topology);
                 }
-                long cost = (index == inCharge ? 0 : NOT_IN_CHARGE) + costOf(node, peer, place, nowNanos);
+                long cost = (index == orderingNode ? 0 : NOT_ORDERING_NODE_PENALTY) + costOf(node, peer, rank, nowNanos);
                 best = cost < lowest ? peer.address : best;
                 lowest = Math.min(cost, lowest);
             }
         }
         best = best != null ? best : anyOther(call);
-        return best == null ? null : new Link(best, laneOf(call, namespace, partition));
+        return best == null ? null : new Link(best, connectionIdOf(call, namespace, partition));
     }
 
     /// Returns the index of the node that orders the command, or -1 if no particular node is preferred.
-    private static int inCharge(Request request, Topology.Namespace namespace, int partition, Topology topology) {
+    private static int orderingNode(Request request, Topology.Namespace namespace, int partition, Topology topology) {
         List<Integer> leaders = namespace.leaders();
         if (!leaders.isEmpty()) {
             return leaders.get(partition % leaders.size());
@@ -100,22 +100,22 @@ final class Router {
     /// Returns the rank of a replica in an `active` namespace. The same node is preferred for all keys, so that
     /// commands share system calls and frames. In a `passive` namespace the rank depends on the key instead, so
     /// that all clients read from the replica that they write to.
-    private int placeInActive(int index, Peer peer, Topology topology) {
+    private int rankInActive(int index, Peer peer, Topology topology) {
         int nodes = topology.nodes().size();
-        int batches = openAttempts.countOn(new Link(peer.address, LEADERLESS_LANE)) / BATCHED_MAX;
+        int batches = openAttempts.countOn(new Link(peer.address, LEADERLESS_CONNECTION)) / BATCHED_MAX;
         return batches * nodes + Math.floorMod(index - favorite, nodes);
     }
 
     /// Returns the cost of sending an attempt to a node. Lower is better.
     ///
-    /// @param place the node's rank among the key's replicas, which breaks ties, or -1 if the node is not a replica
-    private long costOf(Topology.Node node, Peer peer, int place, long nowNanos) {
-        boolean isTroubled = !node.isReachable() || nowNanos - peer.avoidedUntilNanos < 0;
+    /// @param rank the node's rank among the key's replicas, which breaks ties, or -1 if the node is not a replica
+    private long costOf(Topology.Node node, Peer peer, int rank, long nowNanos) {
+        boolean isUnhealthy = !node.isReachable() || nowNanos - peer.avoidedUntilNanos < 0;
         int doublings = Long.SIZE - Long.numberOfLeadingZeros(peer.roundTripNanos / NEAR_NANOS);
-        return (isTroubled ? TROUBLED : 0)
-                + (place < 0 ? NO_REPLICA : place)
-                + (settings.zone().isEmpty() || settings.zone().equals(node.zone()) ? 0 : OTHER_ZONE)
-                + doublings * FARTHER;
+        return (isUnhealthy ? UNHEALTHY_PENALTY : 0)
+                + (rank < 0 ? NOT_REPLICA_PENALTY : rank)
+                + (settings.zone().isEmpty() || settings.zone().equals(node.zone()) ? 0 : OTHER_ZONE_PENALTY)
+                + doublings * DISTANCE_PENALTY;
     }
 
     /// Returns any untried address that is up, or null. This falls back to a seed when no member is left to try.
@@ -132,23 +132,23 @@ final class Router {
     /// A node preserves the order of the commands on a connection. It therefore executes Paxos writes and session
     /// commands one at a time, and it waits when the next command is for another Raft group. Spreading such
     /// commands over several connections lets them run concurrently.
-    private int laneOf(Call call, Topology.@Nullable Namespace namespace, int partition) {
+    private int connectionIdOf(Call call, Topology.@Nullable Namespace namespace, int partition) {
         Request request = call.request();
-        if (request.lane() != Request.ANY_LANE) {
-            return request.lane();
+        if (request.connectionId() != Request.ANY_CONNECTION) {
+            return request.connectionId();
         } else if (namespace == null || (!namespace.isLeaderless() && !call.canFailOver())) {
             // This call keeps even a broken connection open until its timeout, so other calls must not queue behind
             // it.
-            return 1 + settings.lanes();
+            return 1 + settings.sharedConnections();
         } else if (namespace.isPaxos() && request.isRead() && request.session() == null) {
             // The node executes Paxos reads concurrently, so they can share one connection and its system calls.
-            return 2 + settings.lanes();
+            return 2 + settings.sharedConnections();
         } else if (namespace.isPaxos() || request.session() != null) {
-            return 1 + Math.floorMod(turn++, settings.lanes());
+            return 1 + Math.floorMod(turn++, settings.sharedConnections());
         } else if (namespace.isLeaderless()) {
-            return LEADERLESS_LANE;
+            return LEADERLESS_CONNECTION;
         }
         int group = namespace.name().hashCode() + (namespace.leaders().size() > 1 ? partition : 0);
-        return 1 + Math.floorMod(group, settings.lanes());
+        return 1 + Math.floorMod(group, settings.sharedConnections());
     }
 }

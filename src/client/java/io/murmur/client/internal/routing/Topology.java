@@ -111,7 +111,7 @@ public record Topology(
 
     /// Returns whether the reporting node can reach a majority of the nodes. If it cannot, it may itself be cut
     /// off.
-    boolean isOfMajority() {
+    boolean reachesMajority() {
         return 2 * nodes.stream().filter(Node::isReachable).count() > nodes.size();
     }
 }

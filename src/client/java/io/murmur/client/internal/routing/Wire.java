@@ -33,12 +33,12 @@ final class Wire {
         if (request.isTransaction()) {
             return transaction(call);
         } else if (session == null) {
-            return List.of(identified(call, request.command().words()));
+            return List.of(withIdentity(call, request.command().words()));
         }
         // The connection is shared, so the session lasts for this command only.
         return List.of(
                 session.isEmpty() ? words("KV.SESSION", "BEGIN") : words("KV.SESSION", "BEGIN", session),
-                identified(call, request.command().words()),
+                withIdentity(call, request.command().words()),
                 words("KV.SESSION", "TOKEN"),
                 words("KV.SESSION", "END"));
     }
@@ -49,11 +49,11 @@ final class Wire {
         List<List<byte[]>> all = new ArrayList<>();
         all.add(words("MULTI"));
         call.request().commands().forEach(command -> all.add(command.words()));
-        all.add(identified(call, words(call.isSettling() ? "DISCARD" : "EXEC")));
+        all.add(withIdentity(call, words(call.isSettling() ? "DISCARD" : "EXEC")));
         return all;
     }
 
-    private static List<byte[]> identified(Call call, List<byte[]> command) {
+    private static List<byte[]> withIdentity(Call call, List<byte[]> command) {
         Identity identity = call.identity();
         boolean isTraced = call.request().isTraced() && !call.request().isTransaction();
         if (identity.kind() == Identity.Kind.NONE && !isTraced) {

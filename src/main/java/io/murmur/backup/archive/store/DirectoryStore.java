@@ -1,6 +1,6 @@
 package io.murmur.backup.archive.store;
 
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class DirectoryStore implements Store {
 
     /// The name suffix of a file that is still being written.
-    public static final String TEMPORARY = ".tmp";
+    public static final String TEMPORARY_SUFFIX = ".tmp";
 
-    private static final List<String> LEFT_BY_SYSTEMS = List.of("lost+found", ".DS_Store", "Thumbs.db", "desktop.ini");
+    private static final List<String> SYSTEM_FILES = List.of("lost+found", ".DS_Store", "Thumbs.db", "desktop.ini");
 
     private final Path root;
 
@@ -46,7 +46,7 @@ public final class DirectoryStore implements Store {
     public void write(String name, byte[] content) throws IOException {
         Path file = root.resolve(name);
         Path directory = file.resolveSibling("");
-        Path temporary = root.resolve(name + "." + UUID.randomUUID() + TEMPORARY);
+        Path temporary = root.resolve(name + "." + UUID.randomUUID() + TEMPORARY_SUFFIX);
         try {
             create(directory);
             writeAndSync(temporary, content);
@@ -54,8 +54,8 @@ public final class DirectoryStore implements Store {
             sync(directory);
         } catch (IOException failure) {
             discard(temporary, failure);
-            String what = FileTrouble.isLackOfRoom(failure) ? " is full: " : " cannot be written: ";
-            throw new IOException("the backup target " + root + what + FileTrouble.sentence(failure), failure);
+            String problem = FileErrors.isDiskFull(failure) ? " is full: " : " cannot be written: ";
+            throw new IOException("the backup target " + root + problem + FileErrors.describe(failure), failure);
         }
     }
 
@@ -72,8 +72,8 @@ public final class DirectoryStore implements Store {
     private static void discard(Path temporary, IOException failure) {
         try {
             Files.deleteIfExists(temporary);
-        } catch (IOException also) {
-            failure.addSuppressed(also);
+        } catch (IOException deleteFailure) {
+            failure.addSuppressed(deleteFailure);
         }
     }
 
@@ -99,17 +99,17 @@ public final class DirectoryStore implements Store {
     }
 
     @Override
-    public void list(String directory, Consumer<Listed> visitor) throws IOException {
+    public void list(String directory, Consumer<FileInfo> visitor) throws IOException {
         visit(root.resolve(directory), visitor);
     }
 
-    private void visit(Path path, Consumer<Listed> visitor) throws IOException {
+    private void visit(Path path, Consumer<FileInfo> visitor) throws IOException {
         try {
             BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
             if (file.isDirectory()) {
                 visitChildren(path, visitor);
             } else {
-                visitor.accept(new Listed(
+                visitor.accept(new FileInfo(
                         root.relativize(path).toString(),
                         file.size(),
                         file.lastModifiedTime().toInstant()));
@@ -119,7 +119,7 @@ public final class DirectoryStore implements Store {
         }
     }
 
-    private void visitChildren(Path directory, Consumer<Listed> visitor) throws IOException {
+    private void visitChildren(Path directory, Consumer<FileInfo> visitor) throws IOException {
         try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
             for (Path child : children) {
                 visit(child, visitor);
@@ -132,8 +132,8 @@ public final class DirectoryStore implements Store {
     @Override
     public boolean isEmpty() throws IOException {
         try (Stream<Path> children = Files.list(root)) {
-            return children.allMatch(child -> LEFT_BY_SYSTEMS.stream().anyMatch(child::endsWith)
-                    || child.toString().endsWith(TEMPORARY));
+            return children.allMatch(child -> SYSTEM_FILES.stream().anyMatch(child::endsWith)
+                    || child.toString().endsWith(TEMPORARY_SUFFIX));
         } catch (NoSuchFileException missing) {
             return true;
         }

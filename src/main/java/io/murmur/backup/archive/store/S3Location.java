@@ -25,8 +25,8 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
     /// @throws IllegalArgumentException if the target or the endpoint is malformed. The message is meant for the
     ///     user.
     public static S3Location of(String target, String endpoint, boolean pathStyle) {
-        Matcher place = TARGET.matcher(target);
-        if (!place.matches()) {
+        Matcher targetParts = TARGET.matcher(target);
+        if (!targetParts.matches()) {
             throw new IllegalArgumentException(target + " does not have the form s3://BUCKET/PREFIX");
         }
         Matcher server = ENDPOINT.matcher(endpoint);
@@ -38,11 +38,11 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
         String scheme = server.group(1);
         String port = Objects.requireNonNullElse(server.group(3), "");
         String host = server.group(2) + (port.equals(scheme.equals("https") ? ":443" : ":80") ? "" : port);
-        String bucket = place.group(1);
+        String bucket = targetParts.group(1);
         boolean inPath = pathStyle
                 || WITHOUT_SUBDOMAINS.matcher(server.group(2)).matches()
                 || !bucket.matches("[a-z0-9-]*[a-z0-9]");
-        String prefix = place.group(2).isEmpty() ? "" : place.group(2).substring(1) + "/";
+        String prefix = targetParts.group(2).isEmpty() ? "" : targetParts.group(2).substring(1) + "/";
         return new S3Location(scheme + "://" + (inPath ? host + "/" + bucket : bucket + "." + host), bucket, prefix);
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.backup.archive.store;
 
 import io.murmur.tool.Pause;
-import io.murmur.storage.failure.FileTrouble;
+import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -95,7 +95,7 @@ public final class S3Store implements Store {
     }
 
     @Override
-    public void list(String directory, Consumer<Listed> visitor) throws IOException {
+    public void list(String directory, Consumer<FileInfo> visitor) throws IOException {
         String token = "";
         do {
             token = listPage(directory, token, visitor);
@@ -104,11 +104,11 @@ public final class S3Store implements Store {
 
     /// Visits the files on one page of a listing. Returns the token of the next page, or an empty string after the
     /// last page.
-    private String listPage(String directory, String token, Consumer<Listed> visitor) throws IOException {
+    private String listPage(String directory, String token, Consumer<FileInfo> visitor) throws IOException {
         URI uri = location.listing(directory, token, PAGE_FILES);
         S3Document page = S3Document.parse(bodyOf(send("GET", uri, new byte[0]), "list", directory));
         if (page == null || !page.is("ListBucketResult")) {
-            throw noListing();
+            throw invalidListing();
         }
         for (S3Document file : page.all("Contents")) {
             // Web consoles create empty objects that represent directories.
@@ -119,34 +119,34 @@ public final class S3Store implements Store {
         boolean hasMore = page.text("IsTruncated").equals("true");
         String next = page.text("NextContinuationToken");
         if (hasMore && (next.isEmpty() || next.equals(token))) {
-            throw noListing();
+            throw invalidListing();
         }
         return hasMore ? next : "";
     }
 
-    private Listed listed(S3Document file) throws IOException {
+    private FileInfo listed(S3Document file) throws IOException {
         String key = file.text("Key");
         if (!key.startsWith(location.prefix())) {
-            throw noListing();
+            throw invalidListing();
         }
         try {
-            return new Listed(
+            return new FileInfo(
                     key.substring(location.prefix().length()),
                     Long.parseLong(file.text("Size")),
                     Instant.parse(file.text("LastModified")));
         } catch (NumberFormatException | DateTimeParseException malformed) {
-            throw noListing();
+            throw invalidListing();
         }
     }
 
-    private IOException noListing() {
+    private IOException invalidListing() {
         return new IOException(
                 location.bucketUrl() + " does not respond like an S3 bucket; check --s3-endpoint and --s3-path-style");
     }
 
     @Override
     public boolean isEmpty() throws IOException {
-        List<Listed> found = new ArrayList<>();
+        List<FileInfo> found = new ArrayList<>();
         return listPage("", "", found::add).isEmpty() && found.isEmpty();
     }
 
@@ -163,7 +163,7 @@ public final class S3Store implements Store {
     private HttpResponse<byte[]> send(String method, URI uri, byte[] body) throws IOException {
         try {
             for (int attempt = 1; attempt < retries.attempts(); attempt++) {
-                HttpResponse<byte[]> reply = finalReply(method, uri, body);
+                HttpResponse<byte[]> reply = tryRequest(method, uri, body);
                 if (reply != null) {
                     return reply;
                 }
@@ -177,7 +177,7 @@ public final class S3Store implements Store {
     }
 
     /// Sends a request once. Returns the reply, or null if the request should be retried.
-    private @Nullable HttpResponse<byte[]> finalReply(String method, URI uri, byte[] body)
+    private @Nullable HttpResponse<byte[]> tryRequest(String method, URI uri, byte[] body)
             throws IOException, InterruptedException {
         try {
             HttpResponse<byte[]> reply = sendOnce(method, uri, body);
@@ -202,8 +202,8 @@ public final class S3Store implements Store {
         Future<HttpResponse<byte[]>> reply = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         try {
             return reply.get(retries.timeout().toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException late) {
-            throw unreachable("no reply within " + retries.timeout().toSeconds() + " s", late);
+        } catch (TimeoutException timedOut) {
+            throw unreachable("no reply within " + retries.timeout().toSeconds() + " s", timedOut);
         } catch (ExecutionException failed) {
             throw unreachable(reasonOf(Objects.requireNonNullElse(failed.getCause(), failed)), failed);
         } finally {
@@ -224,7 +224,7 @@ public final class S3Store implements Store {
         } else if (failure instanceof SSLException) {
             return "TLS has failed (" + failure.getMessage() + "); a server without TLS needs http://";
         }
-        return FileTrouble.sentence(failure);
+        return FileErrors.describe(failure);
     }
 
     private static boolean isUntrusted(@Nullable Throwable failure) {

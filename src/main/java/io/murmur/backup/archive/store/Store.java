@@ -12,7 +12,7 @@ public interface Store extends AutoCloseable {
     /// A file in a listing.
     ///
     /// @param modified the time of the last change, according to the store's clock
-    record Listed(String name, long bytes, Instant modified) {}
+    record FileInfo(String name, long bytes, Instant modified) {}
 
     /// Returns the content of a file, or null if the file does not exist.
     byte @Nullable [] read(String name) throws IOException;
@@ -32,7 +32,7 @@ public interface Store extends AutoCloseable {
     /// Visits all files in a directory and its subdirectories, in any order.
     ///
     /// @param directory the name of the directory, ending with `/`
-    void list(String directory, Consumer<Listed> visitor) throws IOException;
+    void list(String directory, Consumer<FileInfo> visitor) throws IOException;
 
     boolean isEmpty() throws IOException;
 

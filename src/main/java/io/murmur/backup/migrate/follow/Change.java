@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 ///
 /// @param name the name of the command, in upper case
 /// @param keys the keys that the command reads or writes; empty for `FLUSHDB` and `FLUSHALL`
-/// @param isServed whether Murmur supports the command
-record Change(String name, int database, Request request, List<Key> keys, boolean isServed) {
+/// @param isSupported whether Murmur supports the command
+record Change(String name, int database, Request request, List<Key> keys, boolean isSupported) {
 
     private static final Set<String> DELETES = Set.of("DEL", "UNLINK");
     private static final Set<String> EXPIRY_OF_FIELDS =
@@ -26,8 +26,8 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
     ///
     /// Commands that change the expiry time of a hash field cannot be replayed. The field may expire in Murmur
     /// before its renewal arrives, and the reply would not reveal that.
-    boolean isRepeatable() {
-        return isServed
+    boolean isReplayable() {
+        return isSupported
                 && !EXPIRY_OF_FIELDS.contains(name)
                 && !RELATIVE_EXPIRY.contains(name)
                 && !INDIRECT.contains(name)

@@ -71,12 +71,12 @@ final class ChangeStream {
         if (facts != null && table.isContainer(facts)) {
             facts = table.findSubcommand(request);
         }
-        boolean isServed = facts != null
+        boolean isSupported = facts != null
                 && (facts.state() == CommandState.SERVED || facts.state() == CommandState.RAFT)
                 && facts.accepts(request.size());
-        List<byte[]> names = facts != null && isServed
+        List<byte[]> names = facts != null && isSupported
                 ? facts.keys().in(request).stream().map(request::at).toList()
-                : askForKeys(request);
+                : fetchKeysFromRedis(request);
         if (names.isEmpty()) {
             destination.leaveOut(name, "a command without keys that Murmur does not have");
         }
@@ -94,19 +94,19 @@ final class ChangeStream {
         }
         return keys.isEmpty()
                 ? null
-                : new Change(name, database, request, keys, isServed && keys.size() == names.size());
+                : new Change(name, database, request, keys, isSupported && keys.size() == names.size());
     }
 
-    private void addKey(int in, byte[] name, List<Key> keys) throws CommandFailed {
-        RdbEntry.Foreign foreign = SourceKeys.foreignName(in, name);
+    private void addKey(int keyDatabase, byte[] name, List<Key> keys) throws CommandFailed {
+        RdbEntry.Foreign foreign = SourceKeys.foreignName(keyDatabase, name);
         if (foreign == null) {
-            keys.add(Key.in(in, name));
+            keys.add(Key.in(keyDatabase, name));
         } else {
             destination.leaveOut(foreign.name(), foreign.reason());
         }
     }
 
-    private List<byte[]> askForKeys(Request request) throws CommandFailed, InterruptedException {
+    private List<byte[]> fetchKeysFromRedis(Request request) throws CommandFailed, InterruptedException {
         List<Object> words = new ArrayList<>(List.of("COMMAND", "GETKEYS"));
         IntStream.range(0, request.size()).forEach(i -> words.add(request.at(i)));
         return Words.elements(link.server().ask(words.toArray())).stream()

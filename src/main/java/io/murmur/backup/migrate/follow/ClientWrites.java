@@ -38,7 +38,7 @@ public final class ClientWrites implements AutoCloseable {
     }
 
     /// Starts to record changes. This step is separate from [#listen], because subscribing takes time.
-    public void record() {
+    public void startRecording() {
         isRecording = true;
     }
 
@@ -47,7 +47,7 @@ public final class ClientWrites implements AutoCloseable {
             while (isListening) {
                 Reply keys = Words.elements(subscriber.receive()).getLast();
                 if (isRecording) {
-                    note(Words.elements(keys));
+                    recordKeys(Words.elements(keys));
                 }
             }
         } catch (IOException _) {
@@ -56,7 +56,7 @@ public final class ClientWrites implements AutoCloseable {
     }
 
     /// Records the keys of one notification. A notification without keys means that any key may have changed.
-    private void note(List<Reply> keys) {
+    private void recordKeys(List<Reply> keys) {
         keys.forEach(name -> names.add(Key.ofOwned(((Reply.Bulk) name).bytes())));
         if (keys.isEmpty()) {
             hasGap = true;

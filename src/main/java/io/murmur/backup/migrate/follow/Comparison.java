@@ -40,7 +40,7 @@ public final class Comparison {
     private static final long EXPIRY_TOLERANCE_MILLIS = 2_000;
     /// The time to wait for tracking notifications. The notification of a client's write can arrive after the
     /// comparison has seen the write.
-    private static final long NOTICE_MILLIS = 1_000;
+    private static final long NOTIFICATION_DELAY_MILLIS = 1_000;
 
     /// The result of a comparison.
     ///
@@ -87,21 +87,21 @@ public final class Comparison {
             source.forEach(this::add);
             compareBatch();
         }
-        destination.scan(this::findSurplus);
-        judgeSuspects();
+        destination.scan(this::checkExtraKeys);
+        resolveSuspects();
         return new Result(
                 equal, equalInLength, changedSince, onlyInCluster, differences.all(), clientWrites.isComplete());
     }
 
     private void add(RdbEntry entry) throws CommandFailed, InterruptedException {
-        if (entry instanceof RdbEntry.Stored(var key) && destination.fit().againstName(key.key()) == null) {
+        if (entry instanceof RdbEntry.Stored(var key) && destination.fit().nameMisfitReason(key.key()) == null) {
             seen.add(key.key());
             batch.add(key);
             batchBytes += Payloads.unpackedBytes(key.payload().bytes());
         } else if (entry instanceof RdbEntry.Stored(var key) && !isExpiring(key)) {
-            noteUnfit(key.key().toString());
+            reportUnfit(key.key().toString());
         } else if (entry instanceof RdbEntry.Foreign(var name, _)) {
-            noteUnfit(name);
+            reportUnfit(name);
         }
         if (batch.size() >= BATCH_KEYS || batchBytes >= BATCH_BYTES) {
             compareBatch();
@@ -114,12 +114,12 @@ public final class Comparison {
             commands.add(TargetCommand.on(key.key(), "DUMP"));
             commands.add(TargetCommand.on(key.key(), "PEXPIRETIME"));
         }
-        List<TargetSession.Answer> answers = destination.session().sendAll(commands);
+        List<TargetSession.Result> results = destination.session().sendAll(commands);
         for (int i = 0; i < batch.size(); i++) {
             compare(
                     batch.get(i),
-                    answers.get(2 * i).reply(),
-                    Words.number(answers.get(2 * i + 1).reply(), -1));
+                    results.get(2 * i).reply(),
+                    Words.number(results.get(2 * i + 1).reply(), -1));
         }
         batch.clear();
         batchBytes = 0;
@@ -137,14 +137,14 @@ public final class Comparison {
             equalInLength += dump instanceof Reply.Bulk ? 0 : 1;
         } else if (isExpiring(key)) {
             changedSince++;
-        } else if (!destination.skipsUnfit() || destination.fit().against(key, Fit.REDIS) == null) {
+        } else if (!destination.skipsUnfit() || destination.fit().misfitReason(key, Fit.REDIS) == null) {
             suspect(key.key(), difference);
         }
     }
 
     /// Reports a key that does not fit as missing, unless unfit keys are skipped. Without that option, such a key
     /// must have been written to Redis after the survey.
-    private void noteUnfit(String name) {
+    private void reportUnfit(String name) {
         if (!destination.skipsUnfit()) {
             differences.add("missing in the cluster", name);
         }
@@ -174,19 +174,19 @@ public final class Comparison {
 
     /// Checks the cluster's keys that the scan of Redis did not return. If the cluster was empty before the import,
     /// such a key is a difference unless it is about to expire.
-    private void findSurplus(List<Key> keys) throws CommandFailed, InterruptedException {
+    private void checkExtraKeys(List<Key> keys) throws CommandFailed, InterruptedException {
         List<Key> unseen = keys.stream().filter(key -> !seen.mayContain(key)).toList();
         if (!destination.wasEmpty()) {
             onlyInCluster += unseen.size();
             return;
         }
-        List<TargetSession.Answer> answers = destination
+        List<TargetSession.Result> results = destination
                 .session()
                 .sendAll(unseen.stream()
                         .map(key -> TargetCommand.on(key, "PTTL"))
                         .toList());
         for (int i = 0; i < unseen.size(); i++) {
-            long millisLeft = Words.number(answers.get(i).reply(), -1);
+            long millisLeft = Words.number(results.get(i).reply(), -1);
             if (millisLeft == -1 || millisLeft > EXPIRY_TOLERANCE_MILLIS) {
                 suspect(unseen.get(i), "missing in Redis");
             }
@@ -200,12 +200,12 @@ public final class Comparison {
             suspects.put(key, difference);
         }
         if (suspects.size() >= SUSPECTS_MAX) {
-            judgeSuspects();
+            resolveSuspects();
         }
     }
 
-    private void judgeSuspects() throws InterruptedException {
-        Pause.millis(suspects.isEmpty() ? 0 : NOTICE_MILLIS);
+    private void resolveSuspects() throws InterruptedException {
+        Pause.millis(suspects.isEmpty() ? 0 : NOTIFICATION_DELAY_MILLIS);
         suspects.forEach((key, difference) -> {
             if (clientWrites.mayHaveChanged(key)) {
                 changedSince++;

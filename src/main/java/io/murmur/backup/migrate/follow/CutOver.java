@@ -17,47 +17,47 @@ import org.jspecify.annotations.Nullable;
 /// [#followUntil] one or more times, then [#finish], and finally [#lateWrites].
 public final class CutOver {
 
-    /// The lag up to which the cluster counts as caught up. Within this limit and [#CLOSE_STALE_KEYS], the
+    /// The lag up to which the cluster counts as caught up. Within this limit and [#CAUGHT_UP_STALE_KEYS], the
     /// remaining changes take a fraction of a second to apply.
-    private static final long CLOSE_MILLIS = 200;
+    private static final long CAUGHT_UP_LAG_MILLIS = 200;
 
-    private static final int CLOSE_STALE_KEYS = 1_000;
+    private static final int CAUGHT_UP_STALE_KEYS = 1_000;
     private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TREND_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long IDLE_MILLIS = 2;
 
     private final List<Follower> followers;
     private final ProgressLine progress;
-    private final Consumer<String> say;
+    private final Consumer<String> printLine;
     private final Lag lag;
     private long lagMillis;
     private long trendNanos = System.nanoTime();
     private long trendBytes;
 
     /// @param sinceNanos the time at which the snapshots were requested
-    /// @param say prints one line for the user
-    public CutOver(List<Follower> followers, long sinceNanos, ProgressLine progress, Consumer<String> say) {
+    /// @param printLine prints one line for the user
+    public CutOver(List<Follower> followers, long sinceNanos, ProgressLine progress, Consumer<String> printLine) {
         this.followers = List.copyOf(followers);
         this.progress = progress;
-        this.say = say;
+        this.printLine = printLine;
         this.lag = new Lag(sinceNanos, sum(Follower::received));
         this.trendBytes = bytesBehind();
     }
 
-    private long sum(ToLongFunction<Follower> figure) {
-        return followers.stream().mapToLong(figure).sum();
+    private long sum(ToLongFunction<Follower> metric) {
+        return followers.stream().mapToLong(metric).sum();
     }
 
     private long bytesBehind() {
         return sum(Follower::received) - sum(Follower::position);
     }
 
-    /// Applies changes until the cluster has nearly caught up with Redis and `isWanted` returns true at the same
+    /// Applies changes until the cluster has nearly caught up with Redis and `shouldStop` returns true at the same
     /// time.
-    public void followUntil(BooleanSupplier isWanted) throws CommandFailed, InterruptedException {
+    public void followUntil(BooleanSupplier shouldStop) throws CommandFailed, InterruptedException {
         do {
             step();
-        } while (lagMillis > CLOSE_MILLIS || sum(Follower::staleKeys) > CLOSE_STALE_KEYS || !isWanted.getAsBoolean());
+        } while (lagMillis > CAUGHT_UP_LAG_MILLIS || sum(Follower::staleKeys) > CAUGHT_UP_STALE_KEYS || !shouldStop.getAsBoolean());
     }
 
     private void step() throws CommandFailed, InterruptedException {
@@ -76,7 +76,7 @@ public final class CutOver {
                 sum(Follower::staleKeys)));
         if (now - trendNanos > TREND_NANOS) {
             if (lagMillis > TimeUnit.NANOSECONDS.toMillis(TREND_NANOS) / 2 && bytesBehind() > trendBytes) {
-                say.accept(
+                printLine.accept(
                         "Redis writes faster than the cluster follows. The import cannot catch up unless that ends.");
             }
             trendNanos = now;
@@ -106,11 +106,11 @@ public final class CutOver {
             throw new CommandFailed(
                     ExitCode.FAILURE, "the cut-over has failed, and Redis " + state + ": " + failed.getMessage());
         }
-        say.accept("Redis refuses writes now. To undo that, send each primary " + stop.undoCommand());
+        printLine.accept("Redis refuses writes now. To undo that, send each primary " + stop.undoCommand());
     }
 
     private void awaitQuiet() throws CommandFailed, InterruptedException {
-        say.accept("Waiting until no client writes to Redis.");
+        printLine.accept("Waiting until no client writes to Redis.");
         long writes;
         do {
             writes = sum(Follower::writes);

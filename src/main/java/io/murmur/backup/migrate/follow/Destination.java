@@ -29,7 +29,7 @@ public final class Destination implements AutoCloseable {
 
     /// Receives the keys of the cluster, one page at a time.
     @FunctionalInterface
-    interface Pages {
+    interface PageConsumer {
         void accept(List<Key> keys) throws CommandFailed, InterruptedException;
     }
 
@@ -39,7 +39,7 @@ public final class Destination implements AutoCloseable {
     private final boolean skipsUnfit;
     private final KeyLoader loader;
     private final KeyFilter mayBeMissing = new KeyFilter();
-    private final KeyFilter earlier = new KeyFilter();
+    private final KeyFilter preexistingKeys = new KeyFilter();
     private final Findings skipped = new Findings();
     private boolean wasEmpty = true;
 
@@ -54,13 +54,13 @@ public final class Destination implements AutoCloseable {
 
     /// Records the keys that the cluster has before the import. A command from Redis must not be replayed on these
     /// keys, because their values did not come from Redis.
-    public void noteEarlierKeys() throws CommandFailed, InterruptedException {
+    public void recordPreexistingKeys() throws CommandFailed, InterruptedException {
         wasEmpty = false;
-        scan(keys -> keys.forEach(earlier::add));
+        scan(keys -> keys.forEach(preexistingKeys::add));
     }
 
     /// Adds a key of Redis to [#mayBeMissing] if it is not loaded, or if it or one of its fields can expire.
-    public void note(DumpedKey key, boolean isLoaded) {
+    public void trackKey(DumpedKey key, boolean isLoaded) {
         if (!isLoaded
                 || key.expiresAt() != DumpedKey.NEVER
                 || DumpWriter.mayHaveExpiringFields(key.payload().bytes())) {
@@ -96,9 +96,9 @@ public final class Destination implements AutoCloseable {
 
     /// Returns whether commands on this key can be replayed, in one transaction with other commands of the same
     /// namespace.
-    boolean takesCommands(Key key) throws CommandFailed, InterruptedException {
+    boolean allowsReplay(Key key) throws CommandFailed, InterruptedException {
         TargetNamespace namespace = cluster.namespaceOf(key);
-        return namespace.isRaft() && namespace.together() && !earlier.mayContain(key) && fit.againstName(key) == null;
+        return namespace.isRaft() && namespace.together() && !preexistingKeys.mayContain(key) && fit.nameMisfitReason(key) == null;
     }
 
     /// Writes keys that were copied from Redis to the cluster. Deletes a key if its copy has no value, has expired
@@ -108,7 +108,7 @@ public final class Destination implements AutoCloseable {
         List<TargetCommand> deletes = new ArrayList<>();
         for (SourceKeys.Copy copy : copies) {
             DumpedKey value = copy.value();
-            if ((value == null || !load(value)) && fit.againstName(copy.key()) == null) {
+            if ((value == null || !load(value)) && fit.nameMisfitReason(copy.key()) == null) {
                 deletes.add(TargetCommand.on(copy.key(), "DEL"));
             }
         }
@@ -123,8 +123,8 @@ public final class Destination implements AutoCloseable {
     /// Queues a value for loading, and returns whether it will replace the key's old value. Returns false if the
     /// value does not fit, or if it has expired and the loader therefore skips it.
     private boolean load(DumpedKey value) throws CommandFailed, InterruptedException {
-        String reason = fit.against(value, Fit.REDIS);
-        note(value, reason == null);
+        String reason = fit.misfitReason(value, Fit.REDIS);
+        trackKey(value, reason == null);
         if (reason != null) {
             leaveOut(value.key().toString(), reason);
             return false;
@@ -154,15 +154,15 @@ public final class Destination implements AutoCloseable {
     }
 
     /// Passes all keys of the cluster to `pages`.
-    void scan(Pages pages) throws CommandFailed, InterruptedException {
+    void scan(PageConsumer pages) throws CommandFailed, InterruptedException {
         for (int database = 0; database < cluster.databases(); database++) {
-            int in = database;
+            int currentDatabase = database;
             String cursor = "0";
             do {
-                List<Reply> page = Words.elements(session.require(in, "SCAN", cursor, "COUNT", SCAN_COUNT));
+                List<Reply> page = Words.elements(session.require(currentDatabase, "SCAN", cursor, "COUNT", SCAN_COUNT));
                 cursor = Words.text(page.getFirst());
                 pages.accept(Words.elements(page.getLast()).stream()
-                        .map(name -> Key.in(in, ((Reply.Bulk) name).bytes()))
+                        .map(name -> Key.in(currentDatabase, ((Reply.Bulk) name).bytes()))
                         .toList());
             } while (!cursor.equals("0"));
         }

@@ -35,14 +35,14 @@ public final class Follower {
 
     private static final int BATCH_CHANGES = 1_000;
     private static final int BATCH_BYTES = 1 << 20;
-    private static final int COPIES_AT_ONCE = 1_000;
+    private static final int COPY_BATCH_KEYS = 1_000;
     /// An upper bound on the heap space that a key of up to 100 bytes takes in [#stale] and [#copiedAt].
     private static final int STALE_KEY_HEAP_BYTES = 512;
 
     /// A change that waits to be replayed.
     ///
     /// @param guarded the keys that must exist in the cluster for the replay to be valid
-    private record Step(Change change, List<Key> guarded) {}
+    private record Replay(Change change, List<Key> guarded) {}
 
     private final ReplicationLink link;
     private final ChangeStream stream;
@@ -51,7 +51,7 @@ public final class Follower {
     private final boolean isOnlySource;
     private final SequencedSet<Key> stale = new LinkedHashSet<>();
     private final Map<Key, SourceKeys.Offsets> copiedAt = new HashMap<>();
-    private final Map<TargetNamespace, List<Step>> batch = new LinkedHashMap<>();
+    private final Map<TargetNamespace, List<Replay>> batch = new LinkedHashMap<>();
     private long changes;
     private long writes;
 
@@ -74,10 +74,10 @@ public final class Follower {
         for (int i = 0; i < BATCH_CHANGES && link.position() < until; i++) {
             Change change = stream.next();
             if (change != null) {
-                take(change);
+                handle(change);
             }
         }
-        repeatBatch();
+        replayBatch();
         boolean hasWorked = link.position() > from || !stale.isEmpty();
         // Postpone copying while the follower is far behind. The offsets of each copy must be kept until the stream
         // reaches them.
@@ -95,14 +95,14 @@ public final class Follower {
     }
 
     /// Queues a change for replay, or marks its keys as stale.
-    private void take(Change change) throws CommandFailed, InterruptedException {
+    private void handle(Change change) throws CommandFailed, InterruptedException {
         changes++;
         writes += change.mayBeExpiry() ? 0 : 1;
         if (change.keys().isEmpty()) {
             flush(change);
             return;
         }
-        if (change.keys().stream().anyMatch(this::mayBeInCopy) || !canRepeat(change)) {
+        if (change.keys().stream().anyMatch(this::mayBeInCopy) || !canReplay(change)) {
             stale.addAll(change.keys().stream().filter(key -> !isInCopy(key)).toList());
             return;
         }
@@ -115,7 +115,7 @@ public final class Follower {
             change.keys().forEach(mayBeMissing::add);
         }
         batch.computeIfAbsent(namespaceOf(change.keys().getFirst()), _ -> new ArrayList<>())
-                .add(new Step(change, guarded));
+                .add(new Replay(change, guarded));
     }
 
     /// Returns whether the last copy of the key includes the change that was just read.
@@ -133,14 +133,14 @@ public final class Follower {
         return destination.cluster().namespaceOf(key);
     }
 
-    private boolean canRepeat(Change change) throws CommandFailed, InterruptedException {
+    private boolean canReplay(Change change) throws CommandFailed, InterruptedException {
         TargetNamespace namespace = namespaceOf(change.keys().getFirst());
         for (Key key : change.keys()) {
-            if (stale.contains(key) || !namespaceOf(key).equals(namespace) || !destination.takesCommands(key)) {
+            if (stale.contains(key) || !namespaceOf(key).equals(namespace) || !destination.allowsReplay(key)) {
                 return false;
             }
         }
-        return change.isRepeatable()
+        return change.isReplayable()
                 && change.request().weight() <= destination.cluster().valueBytesMax();
     }
 
@@ -150,7 +150,7 @@ public final class Follower {
         if (!isOnlySource || !destination.wasEmpty()) {
             throw stream.cannotFollow(change.name());
         }
-        repeatBatch();
+        replayBatch();
         boolean isAll = change.name().equals("FLUSHALL");
         if (isAll || change.database() < destination.cluster().databases()) {
             destination.session().require(isAll ? 0 : change.database(), change.name());
@@ -159,15 +159,15 @@ public final class Follower {
         copiedAt.clear();
     }
 
-    private void repeatBatch() throws CommandFailed, InterruptedException {
-        for (List<Step> steps : batch.values()) {
+    private void replayBatch() throws CommandFailed, InterruptedException {
+        for (List<Replay> replays : batch.values()) {
             List<TargetCommand> commands = new ArrayList<>();
-            for (Step step : steps) {
+            for (Replay step : replays) {
                 step.guarded().forEach(key -> commands.add(TargetCommand.on(key, "EXISTS")));
                 commands.add(new TargetCommand(
                         step.change().database(), step.change().request()));
             }
-            judge(steps, Words.elements(destination.session().transaction(commands)));
+            checkReplies(replays, Words.elements(destination.session().transaction(commands)));
         }
         batch.clear();
     }
@@ -175,18 +175,18 @@ public final class Follower {
     /// Checks the replies of a replayed batch, and marks the keys of each failed or invalid replay as stale.
     ///
     /// @param replies the replies of the transaction; empty if the transaction failed
-    private void judge(List<Step> steps, List<Reply> replies) {
+    private void checkReplies(List<Replay> replays, List<Reply> replies) {
         int at = 0;
-        for (Step step : steps) {
-            int own = at + step.guarded().size();
-            boolean isRight = !replies.isEmpty()
-                    && !(replies.get(own) instanceof Reply.Failure)
-                    && replies.subList(at, own).stream().allMatch(exists -> Words.number(exists, 0) == 1)
+        for (Replay step : replays) {
+            int replyIndex = at + step.guarded().size();
+            boolean isValid = !replies.isEmpty()
+                    && !(replies.get(replyIndex) instanceof Reply.Failure)
+                    && replies.subList(at, replyIndex).stream().allMatch(exists -> Words.number(exists, 0) == 1)
                     && step.change().keys().stream().noneMatch(stale::contains);
-            if (!isRight) {
+            if (!isValid) {
                 stale.addAll(step.change().keys());
             }
-            at = own + 1;
+            at = replyIndex + 1;
         }
     }
 
@@ -194,7 +194,7 @@ public final class Follower {
         if (stale.isEmpty()) {
             return;
         }
-        List<Key> keys = stale.stream().limit(COPIES_AT_ONCE).toList();
+        List<Key> keys = stale.stream().limit(COPY_BATCH_KEYS).toList();
         keys.forEach(stale::remove);
         long received = link.received();
         source.read(keys, true, copies -> {

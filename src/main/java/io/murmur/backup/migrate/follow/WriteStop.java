@@ -17,29 +17,29 @@ import java.util.Map;
 public final class WriteStop {
 
     private static final String SETTING = "min-replicas-to-write";
-    private static final int UNREACHABLE = 1_000_000;
+    private static final int UNATTAINABLE_REPLICAS = 1_000_000;
 
-    private final Map<SourceServer, String> before = new LinkedHashMap<>();
+    private final Map<SourceServer, String> originalValues = new LinkedHashMap<>();
 
     /// Checks that the writes of every server can be stopped, and remembers the current settings. Changes no
     /// setting.
     public WriteStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
         for (SourceServer server : servers) {
             if (!SourceServer.isPrimary(server.require("ROLE"))) {
-                throw impossible(server + " is a replica; name its primary");
+                throw cannotStopWrites(server + " is a replica; name its primary");
             } else if (server.ask("CONFIG", "GET", SETTING) instanceof Reply.Failure refusal) {
-                throw impossible(server + " refuses CONFIG; allow it (+config), or stop the clients yourself: "
+                throw cannotStopWrites(server + " refuses CONFIG; allow it (+config), or stop the clients yourself: "
                         + refusal.text());
             } else if (setting(server, "min-replicas-max-lag").equals("0")) {
-                throw impossible("min-replicas-max-lag of " + server + " is 0");
+                throw cannotStopWrites("min-replicas-max-lag of " + server + " is 0");
             }
             String value = setting(server, SETTING);
             server.require("CONFIG", "SET", SETTING, value);
-            before.put(server, value);
+            originalValues.put(server, value);
         }
     }
 
-    private static CommandFailed impossible(String reason) {
+    private static CommandFailed cannotStopWrites(String reason) {
         return new CommandFailed(ExitCode.USAGE, "--stop-writes cannot work, because " + reason);
     }
 
@@ -63,15 +63,15 @@ public final class WriteStop {
     }
 
     void begin() throws CommandFailed, InterruptedException {
-        for (SourceServer server : before.keySet()) {
-            server.require("CONFIG", "SET", SETTING, UNREACHABLE);
+        for (SourceServer server : originalValues.keySet()) {
+            server.require("CONFIG", "SET", SETTING, UNATTAINABLE_REPLICAS);
         }
     }
 
     /// Checks that the servers still reject writes. A server ignores the setting after it becomes a replica, and
     /// loses the setting in a restart.
     public void requireInForce() throws CommandFailed, InterruptedException {
-        for (SourceServer server : before.keySet()) {
+        for (SourceServer server : originalValues.keySet()) {
             if (!SourceServer.isPrimary(server.require("ROLE")) || !isStopped(server)) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
@@ -83,13 +83,13 @@ public final class WriteStop {
     }
 
     private static boolean isStopped(SourceServer server) throws CommandFailed, InterruptedException {
-        return Words.number(Words.field(server.ask("CONFIG", "GET", SETTING), SETTING), 0) == UNREACHABLE;
+        return Words.number(Words.field(server.ask("CONFIG", "GET", SETTING), SETTING), 0) == UNATTAINABLE_REPLICAS;
     }
 
     /// Restores the original setting on every server, and returns whether that succeeded everywhere.
     boolean undo() throws InterruptedException {
         boolean isUndone = true;
-        for (Map.Entry<SourceServer, String> server : before.entrySet()) {
+        for (Map.Entry<SourceServer, String> server : originalValues.entrySet()) {
             try {
                 server.getKey().require("CONFIG", "SET", SETTING, server.getValue());
             } catch (CommandFailed _) {
@@ -101,6 +101,6 @@ public final class WriteStop {
 
     /// Returns the command with which the user can make Redis accept writes again.
     String undoCommand() {
-        return "CONFIG SET " + SETTING + " " + before.values().iterator().next();
+        return "CONFIG SET " + SETTING + " " + originalValues.values().iterator().next();
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Databases {
 
     private static final Pattern LISTED = Pattern.compile("(?m)^db(\\d{1,9}):");
-    private static final int TRIED_MAX = 1_024;
+    private static final int PROBED_MAX = 1_024;
 
     private Databases() {}
 
@@ -30,7 +30,7 @@ final class Databases {
         if (refusal(server, Integer.MAX_VALUE) == null) {
             return found;
         }
-        for (int database = 1; database < TRIED_MAX; database++) {
+        for (int database = 1; database < PROBED_MAX; database++) {
             Reply.Failure refusal = refusal(server, database);
             if (refusal == null) {
                 found.add(database);

@@ -14,7 +14,7 @@ import java.util.Map;
 /// neither stop nor wait for.
 public final class FailoverCheck {
 
-    private static final int REPLICAS_AT = 2;
+    private static final int ROLE_REPLICAS_INDEX = 2;
 
     private final SourceServers servers;
     /// The servers that were primaries at the start, each with the addresses of its replicas.
@@ -33,7 +33,7 @@ public final class FailoverCheck {
 
     /// Returns the replicas in a reply to `ROLE`. Omits replicas that announce no port, such as this importer.
     private static List<Address> replicasIn(Reply role) {
-        return Words.elements(Words.elements(role).get(REPLICAS_AT)).stream()
+        return Words.elements(Words.elements(role).get(ROLE_REPLICAS_INDEX)).stream()
                 .map(Words::elements)
                 .filter(replica -> Words.number(replica.get(1), 0) > 0)
                 .map(replica -> new Address(Words.text(replica.getFirst()), (int) Words.number(replica.get(1), 0)))
@@ -69,14 +69,14 @@ public final class FailoverCheck {
     /// @throws CommandFailed if the replica has been promoted
     private static boolean checkDisconnected(Address address, SourceServer primary)
             throws CommandFailed, InterruptedException {
-        String history = primary.replicationField("master_replid");
-        String formerHistory;
+        String replicationId = primary.replicationField("master_replid");
+        String previousReplicationId;
         try (SourceServer replica = primary.at(address)) {
-            formerHistory = replica.replicationField("master_replid2");
+            previousReplicationId = replica.replicationField("master_replid2");
         } catch (CommandFailed _) {
             return false;
         }
-        if (!history.isEmpty() && formerHistory.equals(history)) {
+        if (!replicationId.isEmpty() && previousReplicationId.equals(replicationId)) {
             throw failedOver("its replica at " + address + " has become a primary");
         }
         return true;

@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicationLink implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 64 << 10;
-    private static final int MARK_BYTES = 40;
+    private static final int END_MARKER_BYTES = 40;
     private static final long ACKNOWLEDGE_MILLIS = 500;
-    private static final int ATTEMPTS = 60;
+    private static final int RECONNECT_ATTEMPTS = 60;
     private static final long PAUSE_MILLIS = 500;
 
     private final SourceServer server;
     private final Path directory;
-    private final FileChannel file;
+    private final FileChannel snapshotFile;
     private final Spool spool;
     private final RespReader changes;
     private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -55,7 +55,7 @@ public final class ReplicationLink implements AutoCloseable {
     public ReplicationLink(SourceServer server, Path directory) throws IOException {
         this.server = server;
         this.directory = directory;
-        this.file = Spool.temporaryFile(directory);
+        this.snapshotFile = Spool.temporaryFile(directory);
         this.spool = new Spool(directory);
         this.changes = new RespReader(spool);
     }
@@ -65,10 +65,10 @@ public final class ReplicationLink implements AutoCloseable {
     /// @return null on success, or the error with which the server rejected the request
     public @Nullable String start() throws InterruptedException {
         try {
-            String answer = synchronize(-1);
-            String[] words = answer.split(" ", -1);
+            String reply = synchronize(-1);
+            String[] words = reply.split(" ", -1);
             if (words.length != 3 || !words[0].equals("+FULLRESYNC")) {
-                return answer.substring(1);
+                return reply.substring(1);
             }
             replicationId = words[1];
             firstOffset = Long.parseLong(words[2]);
@@ -81,12 +81,12 @@ public final class ReplicationLink implements AutoCloseable {
     }
 
     private String synchronize(long offset) throws IOException, InterruptedException {
-        String answer = sendPsync(offset);
-        for (int attempt = 1; !isClosed && server.waitsAfter(answer.substring(1), attempt); attempt++) {
+        String reply = sendPsync(offset);
+        for (int attempt = 1; !isClosed && server.waitIfRetryable(reply.substring(1), attempt); attempt++) {
             disconnect();
-            answer = sendPsync(offset);
+            reply = sendPsync(offset);
         }
-        return answer;
+        return reply;
     }
 
     private String sendPsync(long offset) throws IOException {
@@ -143,8 +143,8 @@ public final class ReplicationLink implements AutoCloseable {
         return open.input();
     }
 
-    /// Receives the snapshot into [#file]. The server either announces the length first, or streams the snapshot
-    /// while creating it and ends it with a random marker.
+    /// Receives the snapshot into [#snapshotFile]. The server either announces the length first, or streams the
+    /// snapshot while creating it and ends it with a random marker.
     private void receiveSnapshot(RespReader in) throws IOException {
         String header = nextLine(in);
         if (!header.startsWith("$")) {
@@ -155,12 +155,12 @@ public final class ReplicationLink implements AutoCloseable {
             }
             return;
         }
-        byte[] mark = header.substring("$EOF:".length()).getBytes(StandardCharsets.US_ASCII);
+        byte[] endMarker = header.substring("$EOF:".length()).getBytes(StandardCharsets.US_ASCII);
         // Keep the last bytes in the buffer until it is clear that they are not the marker. Nothing follows the
         // marker, because the server sends changes only after an acknowledgement.
-        for (int held = 0; !Arrays.equals(buffer, 0, held, mark, 0, mark.length); ) {
+        for (int held = 0; !Arrays.equals(buffer, 0, held, endMarker, 0, endMarker.length); ) {
             int filled = held + in.read(buffer, held, BUFFER_BYTES - held);
-            held = Math.min(filled, MARK_BYTES);
+            held = Math.min(filled, END_MARKER_BYTES);
             store(filled - held);
             System.arraycopy(buffer, filled - held, buffer, 0, held);
         }
@@ -169,9 +169,9 @@ public final class ReplicationLink implements AutoCloseable {
     private void store(int count) {
         try {
             for (ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, count); bytes.hasRemaining(); ) {
-                file.write(bytes);
+                snapshotFile.write(bytes);
             }
-            snapshotBytes = file.position();
+            snapshotBytes = snapshotFile.position();
         } catch (IOException full) {
             throw new UncheckedIOException(full);
         }
@@ -198,21 +198,21 @@ public final class ReplicationLink implements AutoCloseable {
 
     private void reconnect() throws IOException, InterruptedException {
         for (int attempt = 1; !isClosed; attempt++) {
-            String answer;
+            String reply;
             try {
-                answer = synchronize(received() + 1);
+                reply = synchronize(received() + 1);
             } catch (IOException unreachable) {
-                answer = "-" + unreachable.getMessage();
+                reply = "-" + unreachable.getMessage();
             }
-            if (answer.startsWith("+CONTINUE")) {
-                replicationId = answer.contains(" ") ? answer.split(" ", -1)[1] : replicationId;
+            if (reply.startsWith("+CONTINUE")) {
+                replicationId = reply.contains(" ") ? reply.split(" ", -1)[1] : replicationId;
                 isStreaming = true;
                 return;
-            } else if (answer.startsWith("+")) {
+            } else if (reply.startsWith("+")) {
                 throw new IOException("the connection was lost, and the changes since then are gone; Redis has"
                         + " restarted, or repl-backlog-size is too small");
-            } else if (attempt == ATTEMPTS) {
-                throw new IOException("the connection was lost: " + answer.substring(1));
+            } else if (attempt == RECONNECT_ATTEMPTS) {
+                throw new IOException("the connection was lost: " + reply.substring(1));
             }
             disconnect();
             Pause.millis(PAUSE_MILLIS);
@@ -269,7 +269,7 @@ public final class ReplicationLink implements AutoCloseable {
     public void requireAlive() throws CommandFailed {
         String reason = failure;
         if (reason != null) {
-            throw broken(reason);
+            throw replicationFailure(reason);
         }
     }
 
@@ -287,11 +287,11 @@ public final class ReplicationLink implements AutoCloseable {
     /// @param received the result of [#received] from before the offset was requested
     public void requireContinuous(long offset, long received) throws CommandFailed {
         if (offset < received) {
-            throw broken("Redis has restarted, and has lost changes");
+            throw replicationFailure("Redis has restarted, and has lost changes");
         }
     }
 
-    private CommandFailed broken(String reason) {
+    private CommandFailed replicationFailure(String reason) {
         return new CommandFailed(ExitCode.FAILURE, "the replication from " + server + " has failed: " + reason);
     }
 
@@ -310,12 +310,12 @@ public final class ReplicationLink implements AutoCloseable {
 
     /// Returns the snapshot. May be called only after [#hasSnapshot] has returned true.
     public Snapshot snapshot() {
-        return new Snapshot("the snapshot of " + server, file);
+        return new Snapshot("the snapshot of " + server, snapshotFile);
     }
 
     /// Frees the disk space of the snapshot.
     public void dropSnapshot() throws IOException {
-        file.close();
+        snapshotFile.close();
     }
 
     /// Returns the replication offset up to which changes have arrived.
@@ -333,12 +333,12 @@ public final class ReplicationLink implements AutoCloseable {
         try {
             List<Reply> words = Words.elements(changes.reply());
             if (words.isEmpty() || !words.stream().allMatch(Reply.Bulk.class::isInstance)) {
-                throw broken("it has sent something that is not a command");
+                throw replicationFailure("it has sent something that is not a command");
             }
             return Request.ofBytes(
                     words.stream().map(word -> ((Reply.Bulk) word).bytes()).toArray(byte[][]::new));
         } catch (IOException lost) {
-            throw broken(String.valueOf(lost.getMessage()));
+            throw replicationFailure(String.valueOf(lost.getMessage()));
         }
     }
 
@@ -347,6 +347,6 @@ public final class ReplicationLink implements AutoCloseable {
         isClosed = true;
         disconnect();
         spool.close();
-        file.close();
+        snapshotFile.close();
     }
 }

@@ -35,7 +35,7 @@ public final class SourceKeys implements KeySource {
 
     /// Receives copies in batches. A batch is never empty.
     @FunctionalInterface
-    public interface Batches {
+    public interface BatchConsumer {
         void accept(List<Copy> copies) throws CommandFailed, InterruptedException;
     }
 
@@ -67,12 +67,12 @@ public final class SourceKeys implements KeySource {
                 server.required("SELECT", replies.getFirst());
                 List<Reply> page = Words.elements(server.required("SCAN", replies.getLast()));
                 cursor = Words.text(page.getFirst());
-                pass(database, Words.elements(page.getLast()), sink);
+                readPage(database, Words.elements(page.getLast()), sink);
             } while (!cursor.equals("0"));
         }
     }
 
-    private void pass(int database, List<Reply> names, Sink sink) throws CommandFailed, InterruptedException {
+    private void readPage(int database, List<Reply> names, Sink sink) throws CommandFailed, InterruptedException {
         List<Key> keys = new ArrayList<>();
         for (Reply reply : names) {
             byte[] name = ((Reply.Bulk) reply).bytes();
@@ -108,8 +108,8 @@ public final class SourceKeys implements KeySource {
     /// The batches are sized with `MEMORY USAGE`, which also limits the replies that Redis must buffer. That
     /// command only gives an estimate, and the server may reject it. If a batch turns out to be too large, its
     /// remaining replies are dropped, and those keys are read again in smaller batches.
-    public void read(List<Key> keys, boolean withOffsets, Batches batches) throws CommandFailed, InterruptedException {
-        List<Long> sizes = ask(keys, key -> List.of(Words.request("MEMORY", "USAGE", key.name()))).stream()
+    public void read(List<Key> keys, boolean withOffsets, BatchConsumer batches) throws CommandFailed, InterruptedException {
+        List<Long> sizes = sendForEach(keys, key -> List.of(Words.request("MEMORY", "USAGE", key.name()))).stream()
                 .map(replies -> Words.number(replies.getFirst(), 0))
                 .toList();
         for (int from = 0; from < keys.size(); ) {
@@ -128,7 +128,7 @@ public final class SourceKeys implements KeySource {
     /// Redis rejects transactions when it is above `maxmemory`.
     private List<Copy> readFirst(List<Key> keys, boolean withOffsets) throws CommandFailed, InterruptedException {
         List<Copy> copies = new ArrayList<>();
-        for (List<Reply> replies : ask(keys, key -> commandsFor(key, withOffsets))) {
+        for (List<Reply> replies : sendForEach(keys, key -> commandsFor(key, withOffsets))) {
             Key key = keys.get(copies.size());
             int at = withOffsets ? 1 : 0;
             Offsets offsets = withOffsets
@@ -155,7 +155,7 @@ public final class SourceKeys implements KeySource {
 
     /// Sends the commands for all keys in one pipeline. Returns the replies grouped by key, for as many keys as fit
     /// into a batch.
-    private List<List<Reply>> ask(List<Key> keys, Function<Key, List<Request>> commands)
+    private List<List<Reply>> sendForEach(List<Key> keys, Function<Key, List<Request>> commands)
             throws CommandFailed, InterruptedException {
         List<Request> requests = new ArrayList<>();
         List<Integer> ends = new ArrayList<>();

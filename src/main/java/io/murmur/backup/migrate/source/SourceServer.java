@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A client for one Redis server that keys are imported from. It retries automatically, so it must be used only for
-/// commands that are safe to execute twice. Not thread-safe, except for [#connect] and [#waitsAfter].
+/// commands that are safe to execute twice. Not thread-safe, except for [#connect] and [#waitIfRetryable].
 public final class SourceServer implements AutoCloseable {
 
     /// The read timeout, which equals the default `repl-timeout` of Redis. A primary sends data to its replicas at
@@ -27,10 +27,10 @@ public final class SourceServer implements AutoCloseable {
 
     private static final int ATTEMPTS = 20;
     private static final long PAUSE_MILLIS = 500;
-    private static final int REPLICA_OFFSET_AT = 4;
+    private static final int REPLICA_OFFSET_INDEX = 4;
 
     /// The error codes of a server that is running a long script or loading its data.
-    private static final List<String> TEMPORARY = List.of("BUSY", "LOADING");
+    private static final List<String> TEMPORARY_ERRORS = List.of("BUSY", "LOADING");
     /// The number of retries after such errors. Together they take ten minutes.
     private static final int TEMPORARY_ATTEMPTS = 1_200;
 
@@ -58,20 +58,20 @@ public final class SourceServer implements AutoCloseable {
 
     private final Address address;
     private final RedisLogin login;
-    private final Consumer<String> say;
+    private final Consumer<String> printLine;
     private @Nullable RedisConnection connection;
     private boolean hasAnswered;
 
-    /// @param say prints one line for the user
-    SourceServer(Address address, RedisLogin login, Consumer<String> say) {
+    /// @param printLine prints one line for the user
+    SourceServer(Address address, RedisLogin login, Consumer<String> printLine) {
         this.address = address;
         this.login = login;
-        this.say = say;
+        this.printLine = printLine;
     }
 
     /// Returns a client for another server that uses the same login.
     SourceServer at(Address other) {
-        return new SourceServer(other, login, say);
+        return new SourceServer(other, login, printLine);
     }
 
     /// Opens a new connection and logs in.
@@ -127,23 +127,23 @@ public final class SourceServer implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             List<Reply> replies = send(requests, bytesMax);
             Reply temporary = replies.stream()
-                    .filter(reply -> reply instanceof Reply.Failure failure && TEMPORARY.contains(failure.code()))
+                    .filter(reply -> reply instanceof Reply.Failure failure && TEMPORARY_ERRORS.contains(failure.code()))
                     .findFirst()
                     .orElse(null);
             if (temporary == null) {
                 return replies;
-            } else if (!waitsAfter(Words.text(temporary), attempt)) {
+            } else if (!waitIfRetryable(Words.text(temporary), attempt)) {
                 required(requests.get(replies.indexOf(temporary)).text(0), temporary);
             }
         }
     }
 
     /// Decides whether to retry a command after this error. If so, waits before returning true.
-    boolean waitsAfter(String error, int attempt) throws InterruptedException {
-        if (!TEMPORARY.contains(error.split(" ", 2)[0]) || attempt > TEMPORARY_ATTEMPTS) {
+    boolean waitIfRetryable(String error, int attempt) throws InterruptedException {
+        if (!TEMPORARY_ERRORS.contains(error.split(" ", 2)[0]) || attempt > TEMPORARY_ATTEMPTS) {
             return false;
         } else if (attempt == 1) {
-            say.accept("Waiting for " + this + ": " + error);
+            printLine.accept("Waiting for " + this + ": " + error);
         }
         Pause.millis(PAUSE_MILLIS);
         return true;
@@ -190,7 +190,7 @@ public final class SourceServer implements AutoCloseable {
     }
 
     static long offsetIn(Reply role) {
-        return Words.number(Words.elements(role).get(isPrimary(role) ? 1 : REPLICA_OFFSET_AT), 0);
+        return Words.number(Words.elements(role).get(isPrimary(role) ? 1 : REPLICA_OFFSET_INDEX), 0);
     }
 
     /// Returns whether a reply to `ROLE` comes from a primary.

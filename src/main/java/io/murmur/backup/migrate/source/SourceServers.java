@@ -17,20 +17,20 @@ import java.util.function.Consumer;
 public final class SourceServers implements AutoCloseable {
 
     private final SourceUrl url;
-    private final SourceServer named;
+    private final SourceServer seed;
     private final Map<Address, SourceServer> servers = new LinkedHashMap<>();
-    private List<Address> owners = List.of();
+    private List<Address> slotOwners = List.of();
 
-    private SourceServers(SourceUrl url, Consumer<String> say) {
+    private SourceServers(SourceUrl url, Consumer<String> printLine) {
         this.url = url;
-        this.named = new SourceServer(url.address(), url.login(), say);
+        this.seed = new SourceServer(url.address(), url.login(), printLine);
     }
 
     /// Connects to the server that the URL names. If it belongs to a Redis Cluster, also discovers the primaries.
     ///
-    /// @param say prints one line for the user
-    public static SourceServers find(SourceUrl url, Consumer<String> say) throws CommandFailed, InterruptedException {
-        SourceServers found = new SourceServers(url, say);
+    /// @param printLine prints one line for the user
+    public static SourceServers find(SourceUrl url, Consumer<String> printLine) throws CommandFailed, InterruptedException {
+        SourceServers found = new SourceServers(url, printLine);
         try {
             found.discover();
             return found;
@@ -41,29 +41,29 @@ public final class SourceServers implements AutoCloseable {
     }
 
     private void discover() throws CommandFailed, InterruptedException {
-        String facts = Words.text(named.require("INFO", "server"));
-        if (facts.contains("_mode:sentinel")) {
+        String serverInfo = Words.text(seed.require("INFO", "server"));
+        if (serverInfo.contains("_mode:sentinel")) {
             throw new CommandFailed(
-                    ExitCode.USAGE, named + " is a Sentinel, which has no keys; name the primary in the URL");
-        } else if (facts.contains("murmur_version:")) {
+                    ExitCode.USAGE, seed + " is a Sentinel, which has no keys; name the primary in the URL");
+        } else if (serverInfo.contains("murmur_version:")) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     url.address() + " is a node of Murmur; bin/murmur backup and restore copy keys between clusters");
-        } else if (isCluster(facts)) {
-            owners = askOwners();
-            owners.forEach(owner -> servers.computeIfAbsent(owner, named::at));
+        } else if (isCluster(serverInfo)) {
+            slotOwners = fetchSlotOwners();
+            slotOwners.forEach(owner -> servers.computeIfAbsent(owner, seed::at));
         } else {
-            servers.put(url.address(), named);
+            servers.put(url.address(), seed);
         }
         requireUpToDate();
     }
 
     /// Returns whether the server belongs to a Redis Cluster. Falls back to `CLUSTER SLOTS`, because a proxy or a
     /// managed service may omit the mode from `INFO`.
-    private boolean isCluster(String facts) throws CommandFailed, InterruptedException {
-        return facts.contains("_mode:")
-                ? facts.contains("_mode:cluster")
-                : !Words.elements(named.ask("CLUSTER", "SLOTS")).isEmpty();
+    private boolean isCluster(String serverInfo) throws CommandFailed, InterruptedException {
+        return serverInfo.contains("_mode:")
+                ? serverInfo.contains("_mode:cluster")
+                : !Words.elements(seed.ask("CLUSTER", "SLOTS")).isEmpty();
     }
 
     /// Checks that no server is a replica that has lost its primary.
@@ -80,9 +80,9 @@ public final class SourceServers implements AutoCloseable {
     }
 
     /// Returns the address of the primary of each slot.
-    private List<Address> askOwners() throws CommandFailed, InterruptedException {
+    private List<Address> fetchSlotOwners() throws CommandFailed, InterruptedException {
         Address[] bySlot = new Address[SlotHash.SLOTS];
-        for (Reply range : Words.elements(named.require("CLUSTER", "SLOTS"))) {
+        for (Reply range : Words.elements(seed.require("CLUSTER", "SLOTS"))) {
             List<Reply> fields = Words.elements(range);
             List<Reply> primary = Words.elements(fields.get(2));
             String host = Words.text(primary.getFirst());
@@ -92,15 +92,15 @@ public final class SourceServers implements AutoCloseable {
         }
         if (Arrays.asList(bySlot).contains(null)) {
             throw new CommandFailed(
-                    ExitCode.FAILURE, named + " belongs to a cluster in which some slots have no primary");
+                    ExitCode.FAILURE, seed + " belongs to a cluster in which some slots have no primary");
         }
         return List.of(bySlot);
     }
 
     /// Checks that each slot still has the primary that it had at the start.
     public void requireSameSlots() throws CommandFailed, InterruptedException {
-        if (!owners.isEmpty() && !owners.equals(askOwners())) {
-            throw named.slotsMoved();
+        if (!slotOwners.isEmpty() && !slotOwners.equals(fetchSlotOwners())) {
+            throw seed.slotsMoved();
         }
     }
 
@@ -110,12 +110,12 @@ public final class SourceServers implements AutoCloseable {
 
     @Override
     public void close() {
-        named.close();
+        seed.close();
         servers.values().forEach(SourceServer::close);
     }
 
     @Override
     public String toString() {
-        return owners.isEmpty() ? named.toString() : named + " (a cluster with " + servers.size() + " primaries)";
+        return slotOwners.isEmpty() ? seed.toString() : seed + " (a cluster with " + servers.size() + " primaries)";
     }
 }

@@ -26,7 +26,7 @@ public record SourceUrl(Address address, RedisLogin login) {
     private static final Pattern URL = Pattern.compile(
             "(?:redis|valkey)(?<tls>s)?://"
                 + "(?:(?<user>[^:@]*)(?::(?<password>.*))?@)?(?<host>[\\w.-]+|\\[[0-9a-fA-F:.]+])(?::(?<port>\\d{1,5}))?(?:/0?)?");
-    private static final int USUAL_PORT = 6379;
+    private static final int DEFAULT_PORT = 6379;
     private static final int PORT_MAX = 65_535;
 
     /// Returns whether the text looks like a URL rather than a file name.
@@ -41,18 +41,18 @@ public record SourceUrl(Address address, RedisLogin login) {
     public static SourceUrl parse(String text, @Nullable String password, @Nullable Path authorities)
             throws CommandFailed {
         Matcher url = URL.matcher(text);
-        int port = url.matches() ? (url.group("port") == null ? USUAL_PORT : Integer.parseInt(url.group("port"))) : 0;
+        int port = url.matches() ? (url.group("port") == null ? DEFAULT_PORT : Integer.parseInt(url.group("port"))) : 0;
         if (port < 1 || port > PORT_MAX) {
-            throw unusable("it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., with no database but /0,"
+            throw invalidUrl("it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., with no database but /0,"
                     + " because all databases are imported");
         }
         String user = url.group("user") == null || url.group("user").isEmpty() ? null : decoded(url.group("user"));
         String secret = url.group("password") == null ? password : decoded(url.group("password"));
         if (user != null && secret == null) {
-            throw unusable(
+            throw invalidUrl(
                     "it names a user but no password; write USER:PASSWORD@, :PASSWORD@, or set " + PASSWORD_VARIABLE);
         } else if (url.group("tls") == null && authorities != null) {
-            throw unusable("--source-authorities needs rediss://");
+            throw invalidUrl("--source-authorities needs rediss://");
         }
         SSLContext tls = url.group("tls") == null ? null : contextOf(authorities);
         return new SourceUrl(new Address(url.group("host"), port), new RedisLogin(tls, user, secret));
@@ -62,7 +62,7 @@ public record SourceUrl(Address address, RedisLogin login) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException _) {
-            throw unusable("write a % in the user or the password as %25");
+            throw invalidUrl("write a % in the user or the password as %25");
         }
     }
 
@@ -72,11 +72,11 @@ public record SourceUrl(Address address, RedisLogin login) {
                     ? SSLContext.getDefault()
                     : Certificates.read(new TlsFiles(null, null, authorities)).context();
         } catch (IOException | NoSuchAlgorithmException failed) {
-            throw unusable(String.valueOf(failed.getMessage()));
+            throw invalidUrl(String.valueOf(failed.getMessage()));
         }
     }
 
-    private static CommandFailed unusable(String reason) {
+    private static CommandFailed invalidUrl(String reason) {
         return new CommandFailed(ExitCode.USAGE, "the URL of Redis cannot be used: " + reason);
     }
 }

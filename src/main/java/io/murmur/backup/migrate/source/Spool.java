@@ -40,12 +40,12 @@ final class Spool extends InputStream {
 
     synchronized void append(byte[] bytes, int offset, int length) throws IOException {
         for (int done = 0; done < length && failure == null; ) {
-            int at = (int) (written % SEGMENT_BYTES);
-            if (at == 0) {
+            int segmentOffset = (int) (written % SEGMENT_BYTES);
+            if (segmentOffset == 0) {
                 segments.add(temporaryFile(directory));
             }
-            int room = Math.min(length - done, SEGMENT_BYTES - at);
-            int count = segments.getLast().write(ByteBuffer.wrap(bytes, offset + done, room), at);
+            int writable = Math.min(length - done, SEGMENT_BYTES - segmentOffset);
+            int count = segments.getLast().write(ByteBuffer.wrap(bytes, offset + done, writable), segmentOffset);
             done += count;
             written += count;
         }
@@ -84,11 +84,11 @@ final class Spool extends InputStream {
                 throw new InterruptedIOException("the import was interrupted");
             }
         }
-        int at = (int) (consumed % SEGMENT_BYTES);
-        int most = (int) Math.min(Math.min(length, SEGMENT_BYTES - at), written - consumed);
-        int count = segments.getFirst().read(ByteBuffer.wrap(into, offset, most), at);
+        int segmentOffset = (int) (consumed % SEGMENT_BYTES);
+        int readable = (int) Math.min(Math.min(length, SEGMENT_BYTES - segmentOffset), written - consumed);
+        int count = segments.getFirst().read(ByteBuffer.wrap(into, offset, readable), segmentOffset);
         consumed += count;
-        if (at + count == SEGMENT_BYTES) {
+        if (segmentOffset + count == SEGMENT_BYTES) {
             segments.removeFirst().close();
         }
         return count;

@@ -92,7 +92,7 @@ final class ClusterFormat {
     private static void write(FormedCluster.Lost lost, BytesWriter out) {
         writeName(lost.was(), out);
         writeRest(lost.was(), out);
-        Texts.write(out, lost.heir());
+        Texts.write(out, lost.replacement());
     }
 
     private static void write(FormedCluster.Rules rules, BytesWriter out) {

@@ -38,16 +38,16 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
     public ClusterTerms {
         nodes = nodes.stream().sorted().toList();
         leftOut = leftOut.stream().sorted().toList();
-        String flaw = flaw(nodes, leftOut, replicas, partitions, settings);
-        if (flaw != null) {
-            throw new IllegalArgumentException(flaw);
+        String validationError = validationError(nodes, leftOut, replicas, partitions, settings);
+        if (validationError != null) {
+            throw new IllegalArgumentException(validationError);
         }
     }
 
-    private static @Nullable String flaw(
+    private static @Nullable String validationError(
             List<String> nodes, List<String> leftOut, int replicas, int partitions, String settings) {
-        String list = flawOfList("murmur.cluster.nodes", nodes);
-        list = list == null ? flawOfList("murmur.cluster.dangerously-form-without", leftOut) : list;
+        String list = listError("murmur.cluster.nodes", nodes);
+        list = list == null ? listError("murmur.cluster.dangerously-form-without", leftOut) : list;
         int members = nodes.size() - leftOut.size();
         if (list != null) {
             return list;
@@ -70,7 +70,7 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
         return null;
     }
 
-    private static @Nullable String flawOfList(String key, List<String> names) {
+    private static @Nullable String listError(String key, List<String> names) {
         if (names.size() > NODES_MAX) {
             return key + " has " + names.size() + " names; at most " + NODES_MAX + " are allowed";
         }
@@ -143,11 +143,11 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
         int replicas = in.count(REPLICAS_MAX);
         int partitions = in.count(PARTITIONS_MAX);
         String settings = Texts.read(in);
-        String flaw = isAscending(nodes) && isAscending(leftOut)
-                ? flaw(nodes, leftOut, replicas, partitions, settings)
+        String validationError = isAscending(nodes) && isAscending(leftOut)
+                ? validationError(nodes, leftOut, replicas, partitions, settings)
                 : "the declared names are not in their order";
-        if (flaw != null) {
-            throw new MalformedBytes(flaw);
+        if (validationError != null) {
+            throw new MalformedBytes(validationError);
         }
         return new ClusterTerms(nodes, leftOut, replicas, partitions, settings);
     }

@@ -45,11 +45,11 @@ public record FormedCluster(
             String name, NodeId node, String address, boolean isAddressFixed, String zone, int weight, State state) {
 
         /// The default weight of a member.
-        public static final int USUAL_WEIGHT = 100;
+        public static final int DEFAULT_WEIGHT = 100;
 
         /// Creates a member of the first epoch.
         public Member(String name, NodeId node) {
-            this(name, node, "", false, "", USUAL_WEIGHT, State.ACTIVE);
+            this(name, node, "", false, "", DEFAULT_WEIGHT, State.ACTIVE);
         }
 
         public Member in(State next) {
@@ -77,9 +77,9 @@ public record FormedCluster(
     /// A node that an operator has declared permanently gone.
     ///
     /// @param was the node's last entry as a member
-    /// @param heir the name of the node that takes over its replicas; empty if all nodes share them, or if they have
-    ///     been reassigned
-    public record Lost(Member was, String heir) {}
+    /// @param replacement the name of the node that takes over its replicas; empty if all nodes share them, or if they
+    ///     have been reassigned
+    public record Lost(Member was, String replacement) {}
 
     /// The replication settings, which must be the same on all nodes.
     ///
@@ -117,8 +117,8 @@ public record FormedCluster(
     public FormedCluster {
         members = List.copyOf(members);
         lost = List.copyOf(lost);
-        String flaw = flaw(members, lost, partitionMap);
-        Invariant.check(flaw == null, () -> String.valueOf(flaw));
+        String validationError = validationError(members, lost, partitionMap);
+        Invariant.check(validationError == null, () -> String.valueOf(validationError));
     }
 
     /// Creates the first epoch of a cluster, as the bootstrap forms it.
@@ -140,7 +140,7 @@ public record FormedCluster(
                 Planning.NOTHING);
     }
 
-    private static @Nullable String flaw(List<Member> members, List<Lost> lost, PartitionMap partitionMap) {
+    private static @Nullable String validationError(List<Member> members, List<Lost> lost, PartitionMap partitionMap) {
         TreeSet<NodeId> ids = new TreeSet<>();
         for (int at = 0; at < members.size(); at++) {
             if (at > 0 && members.get(at - 1).name().compareTo(members.get(at).name()) >= 0) {

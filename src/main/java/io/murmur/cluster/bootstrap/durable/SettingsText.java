@@ -24,11 +24,11 @@ public final class SettingsText {
 
     /// The default values of keys that are missing in a text. They must never change, because clusters may have been
     /// formed before these keys existed.
-    private static final SortedMap<String, String> LEFT_OUT = leftOut();
+    private static final SortedMap<String, String> DEFAULTS = defaults();
 
     private SettingsText() {}
 
-    private static SortedMap<String, String> leftOut() {
+    private static SortedMap<String, String> defaults() {
         SortedMap<String, String> values = new TreeMap<>();
         values.put("commit", "off");
         values.put("protocol", "active");
@@ -93,7 +93,7 @@ public final class SettingsText {
             if (open < 1 || !one.endsWith("}")) {
                 return Collections.emptySortedMap();
             }
-            SortedMap<String, String> values = new TreeMap<>(LEFT_OUT);
+            SortedMap<String, String> values = new TreeMap<>(DEFAULTS);
             for (String pair : one.substring(open + 1, one.length() - 1).split(",", -1)) {
                 int equals = pair.indexOf('=');
                 if (equals < 1) {

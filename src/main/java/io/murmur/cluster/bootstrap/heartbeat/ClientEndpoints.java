@@ -20,14 +20,14 @@ public record ClientEndpoints(String host, int redisPort, int httpPort) {
     ///
     /// @throws IllegalArgumentException if clients could not use them; the message says what is allowed
     public ClientEndpoints {
-        String flaw = flaw(host, redisPort, httpPort);
-        if (flaw != null) {
-            throw new IllegalArgumentException(flaw);
+        String validationError = validationError(host, redisPort, httpPort);
+        if (validationError != null) {
+            throw new IllegalArgumentException(validationError);
         }
     }
 
-    private static @Nullable String flaw(String host, int redisPort, int httpPort) {
-        if (host.isEmpty() || host.length() > HOST_MAX || !host.chars().allMatch(ClientEndpoints::mayBeInHosts)) {
+    private static @Nullable String validationError(String host, int redisPort, int httpPort) {
+        if (host.isEmpty() || host.length() > HOST_MAX || !host.chars().allMatch(ClientEndpoints::isHostCharacter)) {
             return "the advertised host is \"" + host.replaceAll("\\p{Cntrl}", "?") + "\"; it must have 1 to "
                     + HOST_MAX + " printable ASCII characters without spaces";
         } else if (!isPort(redisPort) || !isPort(httpPort)) {
@@ -38,7 +38,7 @@ public record ClientEndpoints(String host, int redisPort, int httpPort) {
 
     /// Returns whether a host may contain `character`. Redis clients receive hosts in multi-line text, so line breaks
     /// and similar characters are not allowed.
-    private static boolean mayBeInHosts(int character) {
+    private static boolean isHostCharacter(int character) {
         return character > ' ' && character < 0x7F;
     }
 
@@ -55,9 +55,9 @@ public record ClientEndpoints(String host, int redisPort, int httpPort) {
         String host = Texts.read(in);
         int redisPort = in.u16();
         int httpPort = in.u16();
-        String flaw = flaw(host, redisPort, httpPort);
-        if (flaw != null) {
-            throw new MalformedBytes(flaw);
+        String validationError = validationError(host, redisPort, httpPort);
+        if (validationError != null) {
+            throw new MalformedBytes(validationError);
         }
         return new ClientEndpoints(host, redisPort, httpPort);
     }

@@ -13,12 +13,12 @@ public record DataDirectoryStarts(List<Start> all) {
     /// An empty history.
     public static final DataDirectoryStarts NONE = new DataDirectoryStarts(List.of());
 
-    private static final int KEPT = 16;
+    private static final int STARTS_MAX = 16;
 
     /// One start of a process.
     ///
-    /// @param chain the directory's progress when the process opened it, as in [OwnProgress]
-    public record Start(long boot, long chain) {}
+    /// @param progress the directory's progress when the process opened it, as in [OwnProgress]
+    public record Start(long boot, long progress) {}
 
     public DataDirectoryStarts {
         all = List.copyOf(all);
@@ -26,20 +26,20 @@ public record DataDirectoryStarts(List<Start> all) {
 
     /// Returns the history with `start` appended. The oldest start is dropped if the list is full.
     public DataDirectoryStarts with(Start start) {
-        List<Start> longer = new ArrayList<>(all.subList(Math.max(0, all.size() - KEPT + 1), all.size()));
+        List<Start> longer = new ArrayList<>(all.subList(Math.max(0, all.size() - STARTS_MAX + 1), all.size()));
         longer.add(start);
         return new DataDirectoryStarts(longer);
     }
 
     /// Returns whether the data directory lacks writes that the process `boot` made up to the progress `synced`. A
     /// result of true is certain. Starts that are too old to be in the list are assumed to be part of the history.
-    boolean lack(long boot, long synced) {
+    boolean lacksWrites(long boot, long synced) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).boot() == boot) {
-                return i + 1 < all.size() && all.get(i + 1).chain() < synced;
+                return i + 1 < all.size() && all.get(i + 1).progress() < synced;
             }
         }
-        return !all.isEmpty() && all.getFirst().chain() < synced;
+        return !all.isEmpty() && all.getFirst().progress() < synced;
     }
 
     /// Returns whether the history contains the start of the process `boot`.
@@ -50,7 +50,7 @@ public record DataDirectoryStarts(List<Start> all) {
     public void writeTo(BytesWriter out) {
         out.u8(all.size());
         for (Start start : all) {
-            out.i64(start.boot()).varint(start.chain());
+            out.i64(start.boot()).varint(start.progress());
         }
     }
 

@@ -21,11 +21,11 @@ public record DuplicateNodeDetector(ObservedAddress self) {
         record Found() implements Step {}
 
         /// Reply to another process of this node.
-        record Tell(String address, ObservedAddress sighting) implements Step {}
+        record Reply(String address, ObservedAddress announcement) implements Step {}
 
         /// Forward the announcement to `address`, where the node is expected. The announcing process is also
         /// notified.
-        record HandOn(String address, ObservedAddress sighting) implements Step {}
+        record Forward(String address, ObservedAddress announcement) implements Step {}
 
         /// Stop this process, because it is the later of two processes with the same identity.
         record Stop(ObservedAddress earlier) implements Step {}
@@ -38,7 +38,7 @@ public record DuplicateNodeDetector(ObservedAddress self) {
     ///
     /// @param expected the address of that node in this node's configuration
     public Step seen(ObservedAddress other, String expected) {
-        return other.address().equals(expected) ? new Step.Nothing() : new Step.HandOn(expected, other);
+        return other.address().equals(expected) ? new Step.Nothing() : new Step.Forward(expected, other);
     }
 
     /// Returns the action for an announcement that carries this node's own id.
@@ -50,7 +50,7 @@ public record DuplicateNodeDetector(ObservedAddress self) {
         } else if (other.met() == self.boot() && isLaterThan(other, starts)) {
             return new Step.Stop(other);
         }
-        return new Step.Tell(other.address(), self.toDuplicate(other.boot(), starts));
+        return new Step.Reply(other.address(), self.toDuplicate(other.boot(), starts));
     }
 
     /// Returns whether this process is the later of the two, and so has to stop.

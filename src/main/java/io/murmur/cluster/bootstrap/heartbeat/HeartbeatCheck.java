@@ -76,8 +76,8 @@ public final class HeartbeatCheck {
     }
 
     private boolean isCopy(Introduction peer, @Nullable Known known) {
-        boolean mine = peer.node().equals(self.node()) && peer.boot() != self.boot();
-        return mine || (known != null && known.connected() && known.last().boot() != peer.boot());
+        boolean claimsOwnId = peer.node().equals(self.node()) && peer.boot() != self.boot();
+        return claimsOwnId || (known != null && known.connected() && known.last().boot() != peer.boot());
     }
 
     private static HeartbeatVerdict refused(HeartbeatVerdict.Reason reason, Introduction peer, String what) {

@@ -12,8 +12,8 @@ public sealed interface HeartbeatVerdict {
 
     /// The sender must be ignored.
     ///
-    /// @param sentence a message that says what is wrong, and what to do
-    record Refused(Reason reason, String sentence) implements HeartbeatVerdict {}
+    /// @param message a message that says what is wrong, and what to do
+    record Refused(Reason reason, String message) implements HeartbeatVerdict {}
 
     /// Why a heartbeat is refused.
     enum Reason {

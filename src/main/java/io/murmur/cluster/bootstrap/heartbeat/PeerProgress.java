@@ -23,7 +23,7 @@ public record PeerProgress(long incarnation, long boot, long synced) {
     public boolean contradicts(Introduction process, OwnProgress report) {
         return incarnation == process.incarnation()
                 && boot != process.boot()
-                && report.starts().lack(boot, synced);
+                && report.starts().lacksWrites(boot, synced);
     }
 
     /// Returns the progress to remember after `report`. Must not be called if [#contradicts] is true for the report.

@@ -11,7 +11,7 @@ import io.murmur.machine.Message;
 /// The request and the reply of the bootstrap protocol.
 ///
 /// Nodes are addressed by their configured names, because their ids are not known yet. A request goes to the address
-/// that is configured for [Question#to], and the reply goes to [Question#replyTo]. The encoding is specified in
+/// that is configured for [Request#to], and the reply goes to [Request#replyTo]. The encoding is specified in
 /// `src/docs/formats.md`, "Bootstrap messages".
 public sealed interface BootstrapMessage extends Message {
 
@@ -22,7 +22,7 @@ public sealed interface BootstrapMessage extends Message {
     /// @param news whether the sender's state has changed, so that the receiver should poll it at once and not in its
     ///     next round
     /// @param replyTo the sender's node-to-node "host:port", because the receiver may not know the sender
-    record Question(String to, Introduction from, long round, boolean news, String replyTo)
+    record Request(String to, Introduction from, long round, boolean news, String replyTo)
             implements BootstrapMessage {
 
         /// The maximum length of `replyTo`. It exceeds the length of any host name with a port.
@@ -38,7 +38,7 @@ public sealed interface BootstrapMessage extends Message {
         /// Decodes a request.
         ///
         /// @throws MalformedBytes when the bytes are not a request
-        public static Question readFrom(BytesReader in) {
+        public static Request readFrom(BytesReader in) {
             long round = in.i64();
             Introduction from = Introduction.readFrom(in);
             String to = Texts.read(in);
@@ -51,14 +51,14 @@ public sealed interface BootstrapMessage extends Message {
                 // The address is logged, so it must not contain line breaks.
                 throw new MalformedBytes("a request has control characters in its reply address");
             }
-            return new Question(to, from, round, news == 1, replyTo);
+            return new Request(to, from, round, news == 1, replyTo);
         }
     }
 
     /// The reply, with the sender's identity, its configuration and its durable phase.
     ///
-    /// @param asked the request's [Question#to], even if the sender has another name
-    /// @param round the request's [Question#round]
+    /// @param asked the request's [Request#to], even if the sender has another name
+    /// @param round the request's [Request#round]
     record Answer(String asked, Introduction from, ClusterTerms terms, BootstrapPhase phase, long round)
             implements BootstrapMessage {
 

@@ -20,7 +20,7 @@ public final class RecoveryLedger {
     public sealed interface Finding {
         record Nothing() implements Finding {}
 
-        /// The recovery is newer than the known one. The caller must store it, and then adopt it with [#keep].
+        /// The recovery is newer than the known one. The caller must store it, and then adopt it with [#adopt].
         record News(Recovery recovery) implements Finding {}
 
         /// This node's data directory was declared lost.
@@ -50,47 +50,47 @@ public final class RecoveryLedger {
 
     /// Handles the recovery that the node `from` has sent.
     ///
-    /// @param theirs the incarnation of the sender's data directory
+    /// @param peerIncarnation the incarnation of the sender's data directory
     /// @param isRebuilding whether this node's data directory lost data, and is being filled by the other nodes
-    public Finding hear(NodeId from, long theirs, Recovery told, boolean isRebuilding) {
-        if (!told.cluster().equals(known.cluster())) {
+    public Finding receive(NodeId from, long peerIncarnation, Recovery received, boolean isRebuilding) {
+        if (!received.cluster().equals(known.cluster())) {
             return new Finding.Nothing();
         }
-        heard.put(from, theirs);
-        if (told.isAfter(known)) {
-            return told.has(self, incarnation) || isRebuilding ? new Finding.News(told) : new Finding.Lost(told);
-        } else if (!told.isSameAs(known)) {
+        heard.put(from, peerIncarnation);
+        if (received.isAfter(known)) {
+            return received.has(self, incarnation) || isRebuilding ? new Finding.News(received) : new Finding.Lost(received);
+        } else if (!received.isSameAs(known)) {
             return new Finding.Nothing();
         }
-        holders.put(from, theirs);
+        holders.put(from, peerIncarnation);
         Recovery all = known;
-        for (var seat : told.seated().entrySet()) {
-            all = all.isVacant(seat.getKey()) ? all.with(seat.getKey(), seat.getValue()) : all;
+        for (var replacement : received.seated().entrySet()) {
+            all = all.isVacant(replacement.getKey()) ? all.with(replacement.getKey(), replacement.getValue()) : all;
         }
-        all = all.isVacant(from) ? all.with(from, theirs) : all;
+        all = all.isVacant(from) ? all.with(from, peerIncarnation) : all;
         return all.equals(known) ? new Finding.Nothing() : new Finding.News(all);
     }
 
     /// Adopts `recovery`, which this node has stored.
-    public void keep(Recovery recovery) {
+    public void adopt(Recovery recovery) {
         if (!recovery.isSameAs(known)) {
             holders.clear();
         }
         known = recovery;
     }
 
-    /// Returns whether the incarnation `theirs` of `node` is accepted. A data directory that was declared lost is
-    /// not.
-    public boolean admits(NodeId node, long theirs) {
+    /// Returns whether the incarnation `peerIncarnation` of `node` is accepted. A data directory that was declared
+    /// lost is not.
+    public boolean admits(NodeId node, long peerIncarnation) {
         return known.isNone()
-                || known.has(node, theirs)
-                || Long.valueOf(theirs).equals(holders.get(node))
+                || known.has(node, peerIncarnation)
+                || Long.valueOf(peerIncarnation).equals(holders.get(node))
                 || !safeguards.has(Safeguard.REFUSE_DECLARED_LOST);
     }
 
-    /// Returns whether the incarnation `theirs` of `node` has sent a recovery message, and so runs a version that
-    /// supports recoveries.
-    public boolean hasHeard(NodeId node, long theirs) {
-        return Long.valueOf(theirs).equals(heard.get(node));
+    /// Returns whether the incarnation `peerIncarnation` of `node` has sent a recovery message, and so runs a version
+    /// that supports recoveries.
+    public boolean hasHeard(NodeId node, long peerIncarnation) {
+        return Long.valueOf(peerIncarnation).equals(heard.get(node));
     }
 }

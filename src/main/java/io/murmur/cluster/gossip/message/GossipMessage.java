@@ -53,18 +53,18 @@ public sealed interface GossipMessage extends Message {
     ///
     /// @param count the total number of buckets, a power of two
     /// @param buckets the indexes of the listed buckets, sorted
-    record Digest(long correlation, int count, List<Integer> buckets, List<ReportVersion> headings)
+    record Digest(long correlation, int count, List<Integer> buckets, List<ReportVersion> versions)
             implements GossipMessage {
         public Digest {
             buckets = List.copyOf(buckets);
-            headings = List.copyOf(headings);
+            versions = List.copyOf(versions);
         }
 
         public void writeTo(BytesWriter out) {
             out.i64(correlation).varint(count).varint(buckets.size());
             buckets.forEach(out::varint);
-            out.varint(headings.size());
-            headings.forEach(heading -> heading.writeTo(out));
+            out.varint(versions.size());
+            versions.forEach(version -> version.writeTo(out));
         }
 
         /// Decodes a digest.

@@ -30,7 +30,7 @@ public record Version(long generation, long boot, long number) implements Compar
 
     /// Returns a version of this process in the generation after `past` if `past` is newer, and otherwise this
     /// version.
-    public Version outdoing(Version past) {
+    public Version superseding(Version past) {
         return past.compareTo(this) > 0 ? new Version(past.generation + 1, boot, 0) : this;
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class LaneSurveyor {
 
     /// Maximum number of ranges of events to look up in a survey.
-    private static final int LOOKS_MAX = 256;
+    private static final int LOOKUPS_MAX = 256;
 
     private final DotTable dots;
     private final RowSums rows;
@@ -136,13 +136,13 @@ public final class LaneSurveyor {
 
     private SurveyAnswer missing(LaneState lane, Survey.OfMissing survey, ClusterState cluster) {
         List<SurveyAnswer.Missing> replicas = new ArrayList<>();
-        Room room = new Room(survey.dotsMax());
+        LookupBudget budget = new LookupBudget(survey.dotsMax());
         for (ReplicaClock known : survey.known()) {
             ReplicaState replica = lane.replica(known.partition());
             boolean isSource = (cluster.isReplica(known.partition()) || !safeguards.has(Safeguard.FETCH_FROM_REPLICAS))
                     && cluster.epochOf(known.partition()) == known.epoch();
-            if (room.isLeft() && replica != null && isSource) {
-                SurveyAnswer.Missing missing = missing(replica, known.clock(), room);
+            if (budget.isLeft() && replica != null && isSource) {
+                SurveyAnswer.Missing missing = missing(replica, known.clock(), budget);
                 if (missing != null) {
                     replicas.add(missing);
                 }
@@ -152,42 +152,42 @@ public final class LaneSurveyor {
     }
 
     /// The number of live events and of range lookups that a survey may still use.
-    private static final class Room {
+    private static final class LookupBudget {
         private int dots;
-        private int looks = LOOKS_MAX;
+        private int lookups = LOOKUPS_MAX;
 
-        Room(int dots) {
+        LookupBudget(int dots) {
             this.dots = dots;
         }
 
         boolean isLeft() {
-            return dots > 0 && looks > 0;
+            return dots > 0 && lookups > 0;
         }
 
         void take(int found) {
             dots -= found;
-            looks--;
+            lookups--;
         }
     }
 
-    private SurveyAnswer.@Nullable Missing missing(ReplicaState replica, PartitionClock known, Room room) {
+    private SurveyAnswer.@Nullable Missing missing(ReplicaState replica, PartitionClock known, LookupBudget budget) {
         PartitionClock beyond = replica.clock().minus(known);
         PartitionClock looked = new PartitionClock();
         List<SurveyAnswer.LivingDot> living = new ArrayList<>();
         for (Map.Entry<ActorId, IntervalSet> entry : beyond.byActor().entrySet()) {
             ActorId actor = entry.getKey();
             IntervalSet counters = entry.getValue();
-            for (int i = 0; i < counters.intervals() && room.isLeft(); i++) {
+            for (int i = 0; i < counters.intervals() && budget.isLeft(); i++) {
                 long from = counters.from(i);
                 long to = counters.to(i);
-                List<SurveyAnswer.LivingDot> found = dots.living(replica.partition(), actor, from, to, room.dots);
+                List<SurveyAnswer.LivingDot> found = dots.living(replica.partition(), actor, from, to, budget.dots);
                 if (found == null) {
                     return looked.isEmpty() ? null : missingSoFar(replica, known, looked, living);
                 }
-                room.take(found.size());
+                budget.take(found.size());
                 living.addAll(found);
                 looked.addRange(
-                        actor, from, room.dots > 0 ? to : found.getLast().dot().counter());
+                        actor, from, budget.dots > 0 ? to : found.getLast().dot().counter());
             }
         }
         return new SurveyAnswer.Missing(

@@ -46,7 +46,7 @@ public final class Responder {
     private final boolean reportsUnread;
 
     public Responder(Safeguards safeguards) {
-        this.reportsUnread = safeguards.has(Safeguard.UNREAD_IS_NOT_LOOKED_FOR);
+        this.reportsUnread = safeguards.has(Safeguard.SKIP_UNREADABLE_EVENTS);
     }
 
     /// Returns the survey that the lanes must answer before the reply can be built, or null if none is needed.

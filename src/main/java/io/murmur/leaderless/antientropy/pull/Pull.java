@@ -14,17 +14,17 @@ import java.util.List;
 /// phase [io.murmur.leaderless.antientropy.ClockCatchUp].
 final class Pull {
 
-    private final ExchangePhase.Kit kit;
+    private final ExchangePhase.Context context;
     private final ClockCatchUp catchUp;
     private final List<Integer> partitions;
     private final long number;
     private boolean failed;
 
     /// @param number the correlation id of the peer's message
-    Pull(ExchangePhase.Kit kit, List<Integer> partitions, long number) {
-        this.kit = kit;
+    Pull(ExchangePhase.Context context, List<Integer> partitions, long number) {
+        this.context = context;
         this.partitions = partitions;
-        this.catchUp = new ClockCatchUp(kit, partitions);
+        this.catchUp = new ClockCatchUp(context, partitions);
         this.number = number;
     }
 
@@ -34,29 +34,29 @@ final class Pull {
     }
 
     void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (kit.requests().isAnsweredBy(from, reply)) {
+        if (context.requests().isAnsweredBy(from, reply)) {
             catchUp.answered(reply, now, out);
             advance(now, out);
         }
     }
 
     void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (kit.stored(reply)) {
+        if (context.stored(reply)) {
             advance(now, out);
         }
     }
 
     void tick(Now now, Outputs<ExchangeNotice> out) {
-        kit.requests().tick(now, out);
+        context.requests().tick(now, out);
         advance(now, out);
     }
 
     /// Checks for failures first: an object that could not be stored must not count as stored.
     private void advance(Now now, Outputs<ExchangeNotice> out) {
-        failed |= kit.failure(now) != null;
+        failed |= context.failure(now) != null;
         if (!failed) {
             catchUp.advance(now, out);
-            failed = kit.failure(now) != null;
+            failed = context.failure(now) != null;
         }
     }
 

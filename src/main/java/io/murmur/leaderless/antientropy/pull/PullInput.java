@@ -17,7 +17,7 @@ public sealed interface PullInput {
     }
 
     /// Another replica has asynchronous writes for this node.
-    record Told(NodeId from, SyncMessage.Unpushed telling) implements PullInput {}
+    record Notified(NodeId from, SyncMessage.Unpushed unpushed) implements PullInput {}
 
     /// Another replica has fetched this node's writes.
     record Confirmed(NodeId from, SyncMessage.Pulled pulled) implements PullInput {}

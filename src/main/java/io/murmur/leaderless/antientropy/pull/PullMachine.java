@@ -13,7 +13,7 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Correlations;
 import io.murmur.machine.dialogue.DialogueTable;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,16 +30,16 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
 
     private final NodeId self;
     private final PullSettings settings;
-    private final Patience patience;
+    private final RetryPolicy retryPolicy;
     private final DialogueTable dialogues;
-    private final Correlations tellingNumbers;
+    private final Correlations noticeNumbers;
     private final Budget budget;
-    private final TreeMap<NodeId, PullNotice> tellings = new TreeMap<>();
-    private final TreeMap<NodeId, Pulling> pullings = new TreeMap<>();
+    private final TreeMap<NodeId, PullNotice> notices = new TreeMap<>();
+    private final TreeMap<NodeId, PeerPulls> pullsByPeer = new TreeMap<>();
     private List<NodeId> peers = List.of();
 
     /// The running pull from one peer, and the peer's notification that waits to be pulled next.
-    private static final class Pulling {
+    private static final class PeerPulls {
         private @Nullable Pull running;
         private SyncMessage.@Nullable Unpushed next;
     }
@@ -51,10 +51,10 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         this.self = self;
         this.settings = settings;
         this.dialogues = dialogues;
-        this.tellingNumbers = dialogues.keep();
+        this.noticeNumbers = dialogues.openPermanent();
         this.budget = new Budget(settings.catchUp().bytesPerSecond());
-        boolean tellsAgain = settings.catchUp().safeguards().has(Safeguard.TELL_AGAIN);
-        this.patience = Patience.steady(settings.tellAgainMillis(), tellsAgain ? Integer.MAX_VALUE : 1);
+        boolean resends = settings.catchUp().safeguards().has(Safeguard.NOTIFY_UNTIL_FETCHED);
+        this.retryPolicy = RetryPolicy.fixedInterval(settings.resendMillis(), resends ? Integer.MAX_VALUE : 1);
     }
 
     @Override
@@ -62,14 +62,14 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         follow(cluster.peers());
         switch (input) {
             case PullInput.Written(var partitions) ->
-                tellings.values().forEach(notice -> notice.written(partitions, cluster, now, out));
-            case PullInput.Told(var from, var telling) -> told(from, telling, now, out);
+                notices.values().forEach(notice -> notice.written(partitions, cluster, now, out));
+            case PullInput.Notified(var from, var unpushed) -> onNotification(from, unpushed, now, out);
             case PullInput.Confirmed(var from, var pulled) -> confirmed(from, pulled, now, out);
             case PullInput.Answered(var from, var reply) ->
                 eachPull(pull -> pull.answered(from, reply, now, out), now, out);
             case PullInput.Stored(var reply) -> eachPull(pull -> pull.stored(reply, now, out), now, out);
             case PullInput.Ticked() -> {
-                tellings.values().forEach(notice -> notice.tick(now, out));
+                notices.values().forEach(notice -> notice.tick(now, out));
                 eachPull(pull -> pull.tick(now, out), now, out);
             }
         }
@@ -80,51 +80,51 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     private void follow(List<NodeId> newest) {
         if (newest != peers) {
             peers = newest;
-            tellings.keySet().retainAll(newest);
-            pullings.keySet().retainAll(newest);
+            notices.keySet().retainAll(newest);
+            pullsByPeer.keySet().retainAll(newest);
             for (NodeId peer : newest) {
-                tellings.computeIfAbsent(peer, _ -> new PullNotice(peer, tellingNumbers, patience));
-                pullings.computeIfAbsent(peer, _ -> new Pulling());
+                notices.computeIfAbsent(peer, _ -> new PullNotice(peer, noticeNumbers, retryPolicy));
+                pullsByPeer.computeIfAbsent(peer, _ -> new PeerPulls());
             }
         }
     }
 
-    private void told(NodeId from, SyncMessage.Unpushed telling, Now now, Outputs<ExchangeNotice> out) {
-        Pulling pulling = pullings.get(from);
-        if (pulling != null && !isRunning(pulling, telling)) {
-            pulling.next = telling;
-            startNext(from, pulling, now, out);
+    private void onNotification(NodeId from, SyncMessage.Unpushed unpushed, Now now, Outputs<ExchangeNotice> out) {
+        PeerPulls pulls = pullsByPeer.get(from);
+        if (pulls != null && !isRunning(pulls, unpushed)) {
+            pulls.next = unpushed;
+            startNext(from, pulls, now, out);
         }
     }
 
-    /// Returns whether `telling` is a duplicate of the notification that the running pull will confirm.
-    private static boolean isRunning(Pulling pulling, SyncMessage.Unpushed telling) {
-        return pulling.running != null && pulling.running.number() == telling.correlation();
+    /// Returns whether `unpushed` is a duplicate of the notification that the running pull will confirm.
+    private static boolean isRunning(PeerPulls pulls, SyncMessage.Unpushed unpushed) {
+        return pulls.running != null && pulls.running.number() == unpushed.correlation();
     }
 
-    private void startNext(NodeId from, Pulling pulling, Now now, Outputs<ExchangeNotice> out) {
-        SyncMessage.Unpushed telling = pulling.next;
-        if (pulling.running == null && telling != null) {
-            pulling.next = null;
+    private void startNext(NodeId from, PeerPulls pulls, Now now, Outputs<ExchangeNotice> out) {
+        SyncMessage.Unpushed unpushed = pulls.next;
+        if (pulls.running == null && unpushed != null) {
+            pulls.next = null;
             var requests = new RequestSender(
                     settings.catchUp().askAgainMillis(), settings.catchUp().asksMax(), dialogues.open());
-            var kit = ExchangePhase.Kit.ofOne(self, from, settings.catchUp(), requests, budget);
-            Pull pull = new Pull(kit, telling.partitions(), telling.correlation());
-            pulling.running = pull;
+            var context = ExchangePhase.Context.ofOne(self, from, settings.catchUp(), requests, budget);
+            Pull pull = new Pull(context, unpushed.partitions(), unpushed.correlation());
+            pulls.running = pull;
             pull.begin(now, out);
         }
     }
 
     private void eachPull(Consumer<Pull> step, Now now, Outputs<ExchangeNotice> out) {
-        for (Map.Entry<NodeId, Pulling> each : pullings.entrySet()) {
-            Pulling pulling = each.getValue();
-            Pull pull = pulling.running;
+        for (Map.Entry<NodeId, PeerPulls> each : pullsByPeer.entrySet()) {
+            PeerPulls pulls = each.getValue();
+            Pull pull = pulls.running;
             if (pull != null) {
                 step.accept(pull);
                 if (pull.isDone()) {
                     end(each.getKey(), pull, out);
-                    pulling.running = null;
-                    startNext(each.getKey(), pulling, now, out);
+                    pulls.running = null;
+                    startNext(each.getKey(), pulls, now, out);
                 }
             }
         }
@@ -138,7 +138,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     }
 
     private void confirmed(NodeId from, SyncMessage.Pulled pulled, Now now, Outputs<ExchangeNotice> out) {
-        PullNotice notice = tellings.get(from);
+        PullNotice notice = notices.get(from);
         long lag = notice == null ? -1 : notice.confirmed(pulled.correlation(), now, out);
         if (lag >= 0) {
             out.publish(new ExchangeNotice.Pulled(from, lag));
@@ -149,7 +149,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     ///
     /// @return the age in nanoseconds, or 0 if the peer has fetched all writes
     public long behindNanos(NodeId peer, Now now) {
-        PullNotice notice = tellings.get(peer);
+        PullNotice notice = notices.get(peer);
         return notice == null ? 0 : notice.behindNanos(now);
     }
 }

@@ -6,7 +6,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Correlations;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import java.util.List;
 import java.util.TreeSet;
@@ -24,43 +24,43 @@ final class PullNotice {
 
     private final NodeId peer;
     private final Correlations numbers;
-    private final Patience patience;
-    private final TreeSet<Integer> untold = new TreeSet<>();
-    private SyncMessage.@Nullable Unpushed open;
+    private final RetryPolicy retryPolicy;
+    private final TreeSet<Integer> unannounced = new TreeSet<>();
+    private SyncMessage.@Nullable Unpushed pending;
     private Poll poll;
-    private long untoldSinceNanos = NEVER;
-    private long toldSinceNanos = NEVER;
+    private long unannouncedSinceNanos = NEVER;
+    private long pendingSinceNanos = NEVER;
 
-    PullNotice(NodeId peer, Correlations numbers, Patience patience) {
+    PullNotice(NodeId peer, Correlations numbers, RetryPolicy retryPolicy) {
         this.peer = peer;
         this.numbers = numbers;
-        this.patience = patience;
-        this.poll = new Poll(List.of(peer), 1, patience);
+        this.retryPolicy = retryPolicy;
+        this.poll = new Poll(List.of(peer), 1, retryPolicy);
     }
 
     void written(List<Integer> partitions, ClusterState cluster, Now now, Outputs<?> out) {
         for (Integer partition : partitions) {
             if (cluster.isReplica(partition) && cluster.partitionMap().isReplica(peer, partition)) {
-                untoldSinceNanos = untold.isEmpty() ? now.nanos() : untoldSinceNanos;
-                untold.add(partition);
+                unannouncedSinceNanos = unannounced.isEmpty() ? now.nanos() : unannouncedSinceNanos;
+                unannounced.add(partition);
             }
         }
-        tell(now, out);
+        notifyPeer(now, out);
     }
 
-    private void tell(Now now, Outputs<?> out) {
-        if (open == null && !untold.isEmpty()) {
-            open = new SyncMessage.Unpushed(numbers.next(), List.copyOf(untold));
-            poll = new Poll(List.of(peer), 1, patience);
-            toldSinceNanos = untoldSinceNanos;
-            untold.clear();
-            poll.ask(open, now, out);
+    private void notifyPeer(Now now, Outputs<?> out) {
+        if (pending == null && !unannounced.isEmpty()) {
+            pending = new SyncMessage.Unpushed(numbers.next(), List.copyOf(unannounced));
+            poll = new Poll(List.of(peer), 1, retryPolicy);
+            pendingSinceNanos = unannouncedSinceNanos;
+            unannounced.clear();
+            poll.ask(pending, now, out);
         }
     }
 
     void tick(Now now, Outputs<?> out) {
-        if (open != null && poll.tick(now)) {
-            poll.ask(open, now, out);
+        if (pending != null && poll.tick(now)) {
+            poll.ask(pending, now, out);
         }
     }
 
@@ -69,12 +69,12 @@ final class PullNotice {
     /// @return the nanoseconds since the oldest confirmed write, or a negative number if that notification is not
     ///     pending
     long confirmed(long confirmedNumber, Now now, Outputs<?> out) {
-        if (open == null || confirmedNumber != open.correlation()) {
+        if (pending == null || confirmedNumber != pending.correlation()) {
             return -1;
         }
-        open = null;
-        long lag = now.nanos() - toldSinceNanos;
-        tell(now, out);
+        pending = null;
+        long lag = now.nanos() - pendingSinceNanos;
+        notifyPeer(now, out);
         return lag;
     }
 
@@ -82,9 +82,9 @@ final class PullNotice {
     ///
     /// @return the age in nanoseconds, or 0 if the peer has fetched all writes
     long behindNanos(Now now) {
-        if (open != null) {
-            return now.nanos() - toldSinceNanos;
+        if (pending != null) {
+            return now.nanos() - pendingSinceNanos;
         }
-        return untold.isEmpty() ? 0 : now.nanos() - untoldSinceNanos;
+        return unannounced.isEmpty() ? 0 : now.nanos() - unannouncedSinceNanos;
     }
 }

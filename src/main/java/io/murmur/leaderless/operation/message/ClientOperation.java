@@ -31,13 +31,13 @@ public sealed interface ClientOperation extends Message {
             return 0;
         }
 
-        /// Returns whether the reply depends on the order of the writes to the key ([Mutation#isAnsweredInTurn]).
-        default boolean isAnsweredInTurn() {
+        /// Returns whether the reply depends on the order of the writes to the key ([Mutation#replyDependsOnOrder]).
+        default boolean replyDependsOnOrder() {
             return false;
         }
 
         /// Returns this operation as it must be executed after forwarding, which may have delayed it.
-        default OfKey delayed() {
+        default OfKey afterForwarding() {
             return this;
         }
     }
@@ -77,16 +77,16 @@ public sealed interface ClientOperation extends Message {
         /// Returns false if the client has sent a causal context or an operation id. The reply to such a write is a
         /// causal context, not a number that depends on the order.
         @Override
-        public boolean isAnsweredInTurn() {
-            return past == null && tries == AttemptCount.ONLY && mutation.isAnsweredInTurn();
+        public boolean replyDependsOnOrder() {
+            return past == null && tries == AttemptCount.ONLY && mutation.replyDependsOnOrder();
         }
 
         /// Marks the write as a possible retry, unless it is sent only once. A retry may have been executed before
         /// the forwarded write arrived.
         @Override
-        public Put delayed() {
-            AttemptCount now = tries == AttemptCount.ONLY ? AttemptCount.ONLY : AttemptCount.AGAIN;
-            return new Put(key, mutation, past, operation, now, writeQuorum);
+        public Put afterForwarding() {
+            AttemptCount adjustedTries = tries == AttemptCount.ONLY ? AttemptCount.ONLY : AttemptCount.AGAIN;
+            return new Put(key, mutation, past, operation, adjustedTries, writeQuorum);
         }
     }
 
@@ -121,13 +121,13 @@ public sealed interface ClientOperation extends Message {
         }
 
         @Override
-        public boolean isAnsweredInTurn() {
-            return operation.isAnsweredInTurn();
+        public boolean replyDependsOnOrder() {
+            return operation.replyDependsOnOrder();
         }
 
         @Override
-        public OfKey delayed() {
-            return new InSession(operation.delayed(), seen);
+        public OfKey afterForwarding() {
+            return new InSession(operation.afterForwarding(), seen);
         }
     }
 

@@ -37,7 +37,7 @@ public enum Failure {
 
     /// Returns whether the cause is specific to one node, so that another replica may succeed. Overload does not
     /// count, because further attempts would make it worse.
-    public boolean isOfOneNode() {
+    public boolean isSpecificToNode() {
         return switch (this) {
             case TOO_FEW_OWNERS, TRY_AGAIN, DISK_FULL, CLOCK_AHEAD, ROTTEN -> true;
             case OVERLOADED,
@@ -54,7 +54,7 @@ public enum Failure {
 
     /// Returns whether the failure depends on the contents of the key on the coordinator's node. Other replicas may
     /// have other contents, and so may disagree.
-    public boolean isOfWhatIsShown() {
+    public boolean dependsOnKeyContents() {
         return switch (this) {
             case NO_SUCH_KEY, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE, TOO_MANY_ELEMENTS -> true;
             case OVERLOADED,

@@ -24,7 +24,7 @@ public final class ForwardLog {
     /// The window of each stream, with the least recently used stream first.
     private final Map<Long, Window> streams = new LinkedHashMap<>(16, 0.75f, true);
 
-    private boolean forgetful;
+    private boolean hasEvictedStream;
 
     /// A sliding window over one stream, with one bit for each message number that has been received.
     private static final class Window {
@@ -61,7 +61,7 @@ public final class ForwardLog {
 
     /// Returns whether a stream has been forgotten. After that, a duplicate may look like an original.
     public boolean hasForgotten() {
-        return forgetful;
+        return hasEvictedStream;
     }
 
     /// Records a message.
@@ -72,7 +72,7 @@ public final class ForwardLog {
         if (window == null) {
             if (streams.size() == STREAMS_MAX) {
                 streams.remove(streams.keySet().iterator().next());
-                forgetful = true;
+                hasEvictedStream = true;
             }
             window = new Window();
             streams.put(serial.stream(), window);

@@ -21,7 +21,7 @@ public sealed interface PeerMessage extends Message {
 
         /// Returns a copy of this message with the given timeout. Each further replica that is asked has less time
         /// left.
-        public Forward within(long millis) {
+        public Forward withTimeout(long millis) {
             return new Forward(correlation, serial, operation, millis, isDetailed);
         }
     }

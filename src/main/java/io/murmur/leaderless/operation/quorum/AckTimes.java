@@ -14,29 +14,29 @@ public final class AckTimes {
     private static final double DEVIATION_WEIGHT = 1.0 / 4;
     /// The maximum timeout, as a multiple of the minimum. The timeout needs a limit, because frames can be lost under
     /// load too.
-    private static final int TIMES_MAX = 8;
+    private static final int BACKOFF_FACTOR_MAX = 8;
 
-    private final long leastMillis;
+    private final long minMillis;
     private double meanNanos;
     private double deviationNanos;
 
     /// Creates an estimate without samples.
     ///
-    /// @param leastMillis the minimum timeout
-    public AckTimes(long leastMillis) {
-        this.leastMillis = leastMillis;
+    /// @param minMillis the minimum timeout
+    public AckTimes(long minMillis) {
+        this.minMillis = minMillis;
     }
 
     /// Adds the duration of one write to the estimate.
-    public void note(long nanos) {
+    public void addSample(long nanos) {
         double error = nanos - meanNanos;
         deviationNanos += DEVIATION_WEIGHT * (Math.abs(error) - deviationNanos);
         meanNanos += MEAN_WEIGHT * error;
     }
 
     /// Returns how long to wait for a replica before a write is resent.
-    public long patienceMillis() {
+    public long resendTimeoutMillis() {
         long millis = (long) (meanNanos + DEVIATIONS * deviationNanos) / NANOS_PER_MILLI;
-        return Math.clamp(millis, leastMillis, TIMES_MAX * leastMillis);
+        return Math.clamp(millis, minMillis, BACKOFF_FACTOR_MAX * minMillis);
     }
 }

@@ -32,9 +32,9 @@ public final class ForwardedOperations {
     /// - The reply depends on the order of writes. All nodes then send the writes of a key to the same replica.
     /// - This node's replica is about to leave the partition. It forwards all writes, because it could not finish
     ///   them after it has left.
-    public List<NodeId> before(Target target, ClientOperation.OfKey operation, Targets targets) {
-        boolean isInTurn = operation.isAnsweredInTurn() && safeguards.has(Safeguard.ANSWER_IN_TURN);
-        return isInTurn || (operation.isWrite() && target.isLeaving()) ? targets.reachableBefore(target) : List.of();
+    public List<NodeId> preferredNodes(Target target, ClientOperation.OfKey operation, Targets targets) {
+        boolean dependsOnOrder = operation.replyDependsOnOrder() && safeguards.has(Safeguard.ORDER_AT_FIRST_REPLICA);
+        return dependsOnOrder || (operation.isWrite() && target.isLeaving()) ? targets.reachableBefore(target) : List.of();
     }
 
     /// Returns a message with the next serial number that forwards `operation`.
@@ -56,17 +56,17 @@ public final class ForwardedOperations {
     /// this node's replica learns of every retry.
     public ClientOperation operationOf(PeerMessage.Forward forward, Targets targets) {
         return forward.operation() instanceof ClientOperation.OfKey ofKey
-                        && (!hearsOfTries(ofKey, targets.namespaces().of(ofKey.key()))
+                        && (!seesAllRetries(ofKey, targets.namespaces().of(ofKey.key()))
                                 || targets.of(ofKey, 0).isLeaving())
-                ? ofKey.delayed()
+                ? ofKey.afterForwarding()
                 : forward.operation();
     }
 
     /// Returns whether every other attempt of a write is looked up at this node's replica before it is executed. A
     /// duplicate of the forwarded message is not looked up. So the result is false once the log may fail to detect
     /// duplicates.
-    private boolean hearsOfTries(ClientOperation.OfKey operation, Namespace namespace) {
+    private boolean seesAllRetries(ClientOperation.OfKey operation, Namespace namespace) {
         int writeQuorum = operation.writeQuorum() > 0 ? operation.writeQuorum() : namespace.writeQuorum();
-        return namespace.asksAllOfTries() && namespace.asksAllOfTries(writeQuorum) && !received.hasForgotten();
+        return namespace.checksAllReplicasOnRetry() && namespace.checksAllReplicasOnRetry(writeQuorum) && !received.hasForgotten();
     }
 }

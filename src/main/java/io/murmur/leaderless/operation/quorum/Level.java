@@ -23,8 +23,8 @@ public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, bool
     /// @param replicas N, the number of replicas
     public int holders(int replicas) {
         int majority = Quorums.majorityOf(replicas);
-        int meetsMajorities = readQuorum >= majority ? Quorums.meeting(replicas, majority) : 1;
-        return Math.min(replicas, Math.max(writeQuorum, meetsMajorities));
+        int overlapsEveryMajority = readQuorum >= majority ? Quorums.intersecting(replicas, majority) : 1;
+        return Math.min(replicas, Math.max(writeQuorum, overlapsEveryMajority));
     }
 
     /// Returns how many replicas must be asked so that at least one of them knows of a given write. This holds for a
@@ -33,6 +33,6 @@ public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, bool
     ///
     /// @param replicas N, the number of replicas
     public int witnesses(int replicas) {
-        return Quorums.meeting(replicas, Math.min(Math.min(readQuorum, Quorums.majorityOf(replicas)), writeQuorum));
+        return Quorums.intersecting(replicas, Math.min(Math.min(readQuorum, Quorums.majorityOf(replicas)), writeQuorum));
     }
 }

@@ -58,29 +58,29 @@ public final class ReadRound {
 
     /// Asks enough replicas to form the read quorum. While a replica moves, they must be a quorum of both the old and
     /// the new list of replicas.
-    public void askQuorum(int waitsMillis, Outputs<?> out) {
+    public void askQuorum(int timeoutMillis, Outputs<?> out) {
         int quorum = request.level().readQuorum();
-        askUpTo(quorum, waitsMillis, out);
+        askUpTo(quorum, timeoutMillis, out);
         while (target.voters().isJoint()
                 && asked < request.preferred().size()
                 && target.voters().count(request.preferred().subList(0, asked)::contains) < quorum) {
-            askUpTo(asked + 1, waitsMillis, out);
+            askUpTo(asked + 1, timeoutMillis, out);
         }
     }
 
     /// Asks further replicas until `count` replicas have been asked.
-    public void askUpTo(int count, int waitsMillis, Outputs<?> out) {
+    public void askUpTo(int count, int timeoutMillis, Outputs<?> out) {
         for (; asked < count && asked < request.preferred().size(); asked++) {
-            ask(request.preferred().get(asked), asked == 0, waitsMillis, out);
+            ask(request.preferred().get(asked), asked == 0, timeoutMillis, out);
         }
     }
 
     /// Asks all replicas that have not sent their object, or that were behind the session.
-    public void askSilent(int waitsMillis, Outputs<?> out) {
+    public void askSilent(int timeoutMillis, Outputs<?> out) {
         asked = request.preferred().size();
         for (NodeId replica : request.preferred()) {
             if (!objects.containsKey(replica) || behind.contains(replica)) {
-                ask(replica, digests.containsKey(replica), waitsMillis, out);
+                ask(replica, digests.containsKey(replica), timeoutMillis, out);
             }
         }
     }
@@ -88,19 +88,19 @@ public final class ReadRound {
     /// Asks one replica.
     ///
     /// @param isWhole whether the replica must send the object even if it is large
-    public void ask(NodeId replica, boolean isWhole, int waitsMillis, Outputs<?> out) {
+    public void ask(NodeId replica, boolean isWhole, int timeoutMillis, Outputs<?> out) {
         Routing routing = target.routing(number);
         int fullBytesMax = isWhole ? Integer.MAX_VALUE : unaskedBytesMax;
-        ReplicaRequest question = request.seen().isEmpty()
+        ReplicaRequest readRequest = request.seen().isEmpty()
                 ? new ReplicaRequest.Read(routing, request.key(), fullBytesMax)
                 : new ReplicaRequest.ReadAfter(routing, request.key(), fullBytesMax, request.seen());
-        out.send(replica, question, waitsMillis);
+        out.send(replica, readRequest, timeoutMillis);
     }
 
     /// Records the object that a replica has sent.
     ///
     /// @param isBehind true if the replica has not applied all events that the session has seen
-    public void show(NodeId from, StoredObject object, boolean isBehind) {
+    public void addObject(NodeId from, StoredObject object, boolean isBehind) {
         digests.remove(from);
         objects.put(from, object);
         if (isBehind) {
@@ -113,7 +113,7 @@ public final class ReadRound {
     /// Records the digest that a replica has sent.
     ///
     /// @return false if the digest is redundant, because the replica's object has already arrived
-    public boolean tell(NodeId from, ObjectDigest digest) {
+    public boolean addDigest(NodeId from, ObjectDigest digest) {
         if (objects.containsKey(from) && !behind.remove(from)) {
             return false;
         }
@@ -133,7 +133,7 @@ public final class ReadRound {
     }
 
     private boolean hasAnswered(NodeId replica) {
-        return isObjectOf(replica) || digests.containsKey(replica);
+        return hasObjectOf(replica) || digests.containsKey(replica);
     }
 
     /// Returns the size of the largest quorum among the replicas that hold the merged object.
@@ -160,7 +160,7 @@ public final class ReadRound {
     }
 
     /// Returns whether the replica has sent its whole object.
-    public boolean isObjectOf(NodeId replica) {
+    public boolean hasObjectOf(NodeId replica) {
         return objects.containsKey(replica);
     }
 
@@ -177,16 +177,16 @@ public final class ReadRound {
         for (StoredObject object : objects.values()) {
             merged = merge.merge(merged, object);
         }
-        List<NodeId> unlike = new ArrayList<>();
+        List<NodeId> differing = new ArrayList<>();
         if (!digests.isEmpty()) {
             ObjectDigest expected = ObjectDigest.of(merged);
             digests.forEach((replica, digest) -> {
                 if (objects.isEmpty() || !digest.equals(expected)) {
-                    unlike.add(replica);
+                    differing.add(replica);
                 }
             });
         }
-        return unlike;
+        return differing;
     }
 
     /// Returns the result of the last call of [#merge].
@@ -208,7 +208,7 @@ public final class ReadRound {
 
     /// Returns whether the merged object contains a value that was already superseded in `known`. That is a value
     /// that the context of `known` covers, but that `known` does not hold.
-    public boolean supersedes(StoredObject known) {
+    public boolean hasValueSupersededIn(StoredObject known) {
         return merged.siblings().stream()
                 .anyMatch(sibling ->
                         sibling.isValue() && known.context().covers(sibling.dot()) && !known.holds(sibling.dot()));
@@ -218,22 +218,22 @@ public final class ReadRound {
     /// cannot have done so if it still holds an event that the replicas with the value had seen. In that case it is
     /// only behind.
     public boolean mayHavePurged(NodeId replica) {
-        StoredObject answer = objects.get(replica);
-        return answer != null
+        StoredObject replicaObject = objects.get(replica);
+        return replicaObject != null
                 && merged.siblings().stream()
                         .anyMatch(sibling -> sibling.isValue()
-                                && !answer.context().covers(sibling.dot())
-                                && !isOnlyBehind(answer, sibling.dot()));
+                                && !replicaObject.context().covers(sibling.dot())
+                                && !isOnlyBehind(replicaObject, sibling.dot()));
     }
 
-    private boolean isOnlyBehind(StoredObject answer, Dot dot) {
-        return answer.isKnown()
-                && ((!digests.isEmpty() && knowsAllOf(merged, answer))
+    private boolean isOnlyBehind(StoredObject replicaObject, Dot dot) {
+        return replicaObject.isKnown()
+                && ((!digests.isEmpty() && knowsAllOf(merged, replicaObject))
                         || objects.values().stream()
-                                .anyMatch(object -> object.holds(dot) && knowsAllOf(object, answer)));
+                                .anyMatch(object -> object.holds(dot) && knowsAllOf(object, replicaObject)));
     }
 
-    private static boolean knowsAllOf(StoredObject object, StoredObject answer) {
-        return answer.siblings().stream().allMatch(sibling -> object.context().covers(sibling.dot()));
+    private static boolean knowsAllOf(StoredObject object, StoredObject replicaObject) {
+        return replicaObject.siblings().stream().allMatch(sibling -> object.context().covers(sibling.dot()));
     }
 }

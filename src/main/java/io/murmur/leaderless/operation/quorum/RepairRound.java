@@ -14,34 +14,34 @@ import java.util.function.Predicate;
 public final class RepairRound {
 
     private final Target target;
-    private final ReadRound answers;
+    private final ReadRound replies;
     private final ReplicaRequest.Merge merge;
     private final int needed;
     private final Tally holders;
     /// The replicas that refused the merged object because they have purged it.
-    private final Tally gone;
+    private final Tally purged;
     /// The replicas that may have purged a value of the merged object, and have not accepted the object yet.
-    private final Set<NodeId> lacking = new TreeSet<>();
+    private final Set<NodeId> required = new TreeSet<>();
     private boolean needsAll;
 
     /// Creates a round. Nothing is sent until [#send] is called.
     ///
-    /// @param answers the replies of the replicas, already merged
+    /// @param replies the replies of the replicas, already merged
     /// @param needed the number of replicas that must hold the merged object
-    /// @param isLacking tells whether a replica may have purged a value of the merged object
+    /// @param isRequired tells whether a replica may have purged a value of the merged object
     public RepairRound(
-            Target target, ReplicaRequest.Merge merge, ReadRound answers, int needed, Predicate<NodeId> isLacking) {
+            Target target, ReplicaRequest.Merge merge, ReadRound replies, int needed, Predicate<NodeId> isRequired) {
         this.target = target;
         this.merge = merge;
-        this.answers = answers;
+        this.replies = replies;
         this.needed = needed;
         this.holders = new Tally(target.voters());
-        this.gone = new Tally(target.voters());
+        this.purged = new Tally(target.voters());
         for (NodeId replica : target.replicas()) {
-            if (answers.isHeldBy(replica) || target.fallbacks().contains(replica)) {
+            if (replies.isHeldBy(replica) || target.fallbacks().contains(replica)) {
                 holders.add(replica);
-            } else if (isLacking.test(replica)) {
-                lacking.add(replica);
+            } else if (isRequired.test(replica)) {
+                required.add(replica);
             }
         }
     }
@@ -49,9 +49,9 @@ public final class RepairRound {
     /// Sends the merged object to the replicas that replied with a different object. If too few replicas have
     /// replied, also sends it to the remaining replicas.
     public void send(Outputs<?> out) {
-        boolean needsOthers = needsAll || answers.quorum() < needed;
+        boolean needsOthers = needsAll || replies.quorum() < needed;
         for (NodeId replica : target.replicas()) {
-            if (!holders.has(replica) && (needsOthers || answers.isObjectOf(replica))) {
+            if (!holders.has(replica) && (needsOthers || replies.hasObjectOf(replica))) {
                 out.send(replica, merge);
             }
         }
@@ -72,12 +72,12 @@ public final class RepairRound {
     /// @param beyond the state of the key that the replica holds in addition to the merged object
     /// @return false if the replica may have purged a value and also holds additional state. The value may then be
     ///     superseded
-    public boolean store(NodeId replica, StoredObject beyond) {
+    public boolean recordStored(NodeId replica, StoredObject beyond) {
         boolean isNew = holders.add(replica);
-        if (isNew && beyond.isKnown() && lacking.contains(replica)) {
+        if (isNew && beyond.isKnown() && required.contains(replica)) {
             return false;
         }
-        lacking.remove(replica);
+        required.remove(replica);
         return true;
     }
 
@@ -85,24 +85,24 @@ public final class RepairRound {
     ///
     /// @return whether too few replicas remain that could hold the object. That means that it has been deleted and
     ///     purged since it was read
-    public boolean isGone(NodeId refusing) {
-        gone.add(refusing);
-        return gone.quorumOfOthers() < needed;
+    public boolean recordPurged(NodeId refusing) {
+        purged.add(refusing);
+        return purged.quorumOfOthers() < needed;
     }
 
     /// Returns whether the round needs this particular replica to accept the object, however many others accept it.
-    public boolean isLacking(NodeId replica) {
-        return lacking.contains(replica);
+    public boolean isRequired(NodeId replica) {
+        return required.contains(replica);
     }
 
     /// Returns whether the round still waits for a replica that may have purged a value.
-    public boolean lacksSome() {
-        return !lacking.isEmpty();
+    public boolean awaitsRequiredReplica() {
+        return !required.isEmpty();
     }
 
     /// Returns whether enough replicas hold the merged object.
     public boolean isHeld() {
-        return lacking.isEmpty() && holders.quorum() >= needed;
+        return required.isEmpty() && holders.quorum() >= needed;
     }
 
     /// Returns whether enough replicas hold the merged object or are reachable.

@@ -18,52 +18,52 @@ public final class StaleReplicas {
     private static final double WEIGHT = 1.0 / 8;
 
     /// The share of outdated replies from which a replica counts as stale.
-    private static final double OFTEN = 1.0 / 4;
+    private static final double STALE_SHARE = 1.0 / 4;
     /// How long a replica counts as stale. A replica that is last in the order is rarely asked, so it cannot improve
     /// its average. After this time it gets another chance.
-    private static final int REST_MILLIS = 1_000;
+    private static final int PENALTY_MILLIS = 1_000;
 
     private record Lag(double share, long untilNanos) {
-        boolean isOften(Now now) {
-            return share >= OFTEN && !now.hasReached(untilNanos);
+        boolean isStale(Now now) {
+            return share >= STALE_SHARE && !now.hasReached(untilNanos);
         }
     }
 
     private final Map<NodeId, Lag> lags = new TreeMap<>();
 
     /// Updates the average of each replica that replied to a read.
-    public void note(ReadRound answers, Now now) {
-        if (!lags.isEmpty() || answers.holders() < answers.count()) {
-            answers.replicas().forEach(replica -> note(replica, !answers.isHeldBy(replica), now));
+    public void observe(ReadRound replies, Now now) {
+        if (!lags.isEmpty() || replies.holders() < replies.count()) {
+            replies.replicas().forEach(replica -> observe(replica, !replies.isHeldBy(replica), now));
         }
     }
 
-    private void note(NodeId replica, boolean isBehind, Now now) {
+    private void observe(NodeId replica, boolean isBehind, Now now) {
         Lag before = lags.getOrDefault(replica, new Lag(0, 0));
         // Once the penalty has expired, the average is capped at the threshold. A single reply then decides whether
         // the replica is still stale.
-        double known = before.isOften(now) ? before.share() : Math.min(before.share(), OFTEN);
+        double known = before.isStale(now) ? before.share() : Math.min(before.share(), STALE_SHARE);
         double share = known + WEIGHT * ((isBehind ? 1 : 0) - known);
         if (share < WEIGHT / 2) {
             lags.remove(replica);
         } else {
-            lags.put(replica, new Lag(share, now.nanosAfterMillis(REST_MILLIS)));
+            lags.put(replica, new Lag(share, now.nanosAfterMillis(PENALTY_MILLIS)));
         }
     }
 
     /// Returns the replicas in the same order, but with the stale ones at the end.
-    public List<NodeId> last(List<NodeId> replicas, Now now) {
+    public List<NodeId> staleLast(List<NodeId> replicas, Now now) {
         if (lags.isEmpty()) {
             return replicas;
         }
         List<NodeId> ordered = new ArrayList<>(replicas);
-        ordered.removeIf(replica -> isLaggard(replica, now));
-        replicas.stream().filter(replica -> isLaggard(replica, now)).forEach(ordered::add);
+        ordered.removeIf(replica -> isStaleReplica(replica, now));
+        replicas.stream().filter(replica -> isStaleReplica(replica, now)).forEach(ordered::add);
         return ordered;
     }
 
-    private boolean isLaggard(NodeId replica, Now now) {
+    private boolean isStaleReplica(NodeId replica, Now now) {
         Lag lag = lags.get(replica);
-        return lag != null && lag.isOften(now);
+        return lag != null && lag.isStale(now);
     }
 }

@@ -50,7 +50,7 @@ public record Target(
 
     /// Returns whether a reply belongs to `phase`. Late replies to an earlier phase must not count in the current
     /// phase.
-    public boolean isOf(long replyCorrelation, int phase) {
+    public boolean belongsToPhase(long replyCorrelation, int phase) {
         return replyCorrelation == (correlation | phase);
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguards safeguards) {
 
     /// Returns the replicas that hold all data of the partition. A node that is still joining is left out.
-    public Target ofWhole(int partition, long correlation) {
+    public Target ofCompleteReplicas(int partition, long correlation) {
         return targetOf(partition, Voters.of(cluster.replicasOf(partition).nodes()), List.of(), correlation);
     }
 
@@ -25,7 +25,7 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     public Target of(int partition, long correlation) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         if (!replicas.isIn(Move.Stage.JOINT) || !safeguards.has(Safeguard.ASK_BOTH_LISTS)) {
-            return ofWhole(partition, correlation);
+            return ofCompleteReplicas(partition, correlation);
         }
         List<NodeId> both = new ArrayList<>(replicas.nodes());
         NodeId joining = replicas.joining();
@@ -71,20 +71,20 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
 
     /// Returns the write quorum W of an operation.
     public int writeQuorum(ClientOperation.OfKey operation, Target target) {
-        return level(operation.writeQuorum(), namespaces.of(operation.key()).writeQuorum(), target);
+        return quorumOf(operation.writeQuorum(), namespaces.of(operation.key()).writeQuorum(), target);
     }
 
     /// Returns the read quorum R of an operation. For a write, this is the R of its namespace.
     public int readQuorum(ClientOperation.OfKey operation, Target target) {
-        return level(operation.readQuorum(), namespaces.of(operation.key()).readQuorum(), target);
+        return quorumOf(operation.readQuorum(), namespaces.of(operation.key()).readQuorum(), target);
     }
 
     /// Returns the greatest read quorum of any namespace.
     public int readQuorumMax(Target target) {
-        return level(0, namespaces.current().readQuorumMax(), target);
+        return quorumOf(0, namespaces.current().readQuorumMax(), target);
     }
 
-    private static int level(int wanted, int usual, Target target) {
+    private static int quorumOf(int wanted, int usual, Target target) {
         return Math.min(wanted > 0 ? wanted : usual, target.voters().size());
     }
 
@@ -96,7 +96,7 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     /// Returns whether this node may coordinate the operation. It may not if it is not a replica, or if its replica
     /// does not serve requests. A replica does not serve requests after it has lost data, or before the start of its
     /// node is confirmed.
-    public boolean isDoneHere(Target target) {
+    public boolean mayCoordinate(Target target) {
         NodeId self = cluster.self();
         return target.replicas().contains(self) && !self.equals(target.voters().joining()) && cluster.isReachable(self);
     }
@@ -106,32 +106,32 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         return cluster.reachableFirst(target.replicas());
     }
 
-    /// Returns the reachable nodes of the target except this node, in the order of [#inTurn].
+    /// Returns the reachable nodes of the target except this node, in the order of [#inContactOrder].
     public List<NodeId> reachableOthers(Target target) {
-        List<NodeId> others = inTurn(target);
+        List<NodeId> others = inContactOrder(target);
         others.remove(cluster.self());
         return others;
     }
 
-    /// Returns the reachable nodes that precede this node in the order of [#inTurn]. They should execute a write
-    /// whose reply depends on the order of writes. The list is empty if this node comes first.
+    /// Returns the reachable nodes that precede this node in the order of [#inContactOrder]. They should execute a
+    /// write whose reply depends on the order of writes. The list is empty if this node comes first.
     public List<NodeId> reachableBefore(Target target) {
         if (cluster.firstContactOf(target.partition()).equals(cluster.self())) {
             return List.of();
         }
-        List<NodeId> all = inTurn(target);
+        List<NodeId> all = inContactOrder(target);
         return all.subList(0, Math.max(0, all.indexOf(cluster.self())));
     }
 
     /// Returns the reachable nodes in the order in which clients are directed to them, with fallback nodes last.
     /// Nodes that agree on which nodes are reachable also agree on the first node.
-    private List<NodeId> inTurn(Target target) {
-        List<NodeId> turn = new ArrayList<>(target.replicas().size());
-        turn.add(cluster.firstContactOf(target.partition()));
-        turn.addAll(cluster.contactsOf(target.partition()));
-        turn.addAll(target.fallbacks());
-        List<NodeId> reachable = new ArrayList<>(turn.size());
-        for (NodeId node : turn) {
+    private List<NodeId> inContactOrder(Target target) {
+        List<NodeId> candidates = new ArrayList<>(target.replicas().size());
+        candidates.add(cluster.firstContactOf(target.partition()));
+        candidates.addAll(cluster.contactsOf(target.partition()));
+        candidates.addAll(target.fallbacks());
+        List<NodeId> reachable = new ArrayList<>(candidates.size());
+        for (NodeId node : candidates) {
             if (target.replicas().contains(node) && cluster.isReachable(node) && !reachable.contains(node)) {
                 reachable.add(node);
             }

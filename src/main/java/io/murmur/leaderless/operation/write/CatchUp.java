@@ -70,50 +70,50 @@ public final class CatchUp implements WritePhase {
     /// Sends the requests of the current step. Unlike other phases, it also asks replicas that have already replied
     /// that they are behind.
     @Override
-    public void send(int waitsMillis, Now now, Outputs<?> out) {
+    public void send(int timeoutMillis, Now now, Outputs<?> out) {
         if (number == MERGING) {
             out.send(target.self(), new ReplicaRequest.Merge(target.routing(MERGING), key, merged, List.of()));
             return;
         }
-        ask(target.self(), 0, waitsMillis, out);
+        ask(target.self(), 0, timeoutMillis, out);
         for (NodeId replica : target.replicas()) {
             if (asksAll && !replica.equals(target.self())) {
-                ask(replica, Integer.MAX_VALUE, waitsMillis, out);
+                ask(replica, Integer.MAX_VALUE, timeoutMillis, out);
             }
         }
     }
 
     /// Asks a replica whether it has applied the session's events. The local replica gets a size limit of 0, because
     /// its object is not needed if it is up to date.
-    private void ask(NodeId replica, int fullBytesMax, int waitsMillis, Outputs<?> out) {
-        out.send(replica, new ReplicaRequest.ReadAfter(target.routing(ASKING), key, fullBytesMax, seen), waitsMillis);
+    private void ask(NodeId replica, int fullBytesMax, int timeoutMillis, Outputs<?> out) {
+        out.send(replica, new ReplicaRequest.ReadAfter(target.routing(ASKING), key, fullBytesMax, seen), timeoutMillis);
     }
 
     /// Handles the reply of a replica.
-    public Progress hear(NodeId from, ReplicaReply reply, int waitsMillis, Outputs<?> out) {
-        boolean isHere = from.equals(target.self());
+    public Progress onReply(NodeId from, ReplicaReply reply, int timeoutMillis, Outputs<?> out) {
+        boolean isLocal = from.equals(target.self());
         return switch (reply) {
             case ReplicaReply.Held _, ReplicaReply.HeldDigest _, ReplicaReply.Stored _
-            when isHere -> Progress.CAUGHT_UP;
+            when isLocal -> Progress.CAUGHT_UP;
             case ReplicaReply.Held(_, var object) -> {
                 merged = merge.merge(merged, object);
                 number = MERGING;
                 yield Progress.NEXT_ROUND;
             }
-            case ReplicaReply.HeldBehind(_, var object) -> hearBehind(from, object);
+            case ReplicaReply.HeldBehind(_, var object) -> onBehindReply(from, object);
             case ReplicaReply.Refused(_, var reason)
-            when isHere && reason == Refusal.SEEN_BEFORE -> {
-                askAgain(waitsMillis, out);
+            when isLocal && reason == Refusal.SEEN_BEFORE -> {
+                askAgain(timeoutMillis, out);
                 yield Progress.WAITING;
             }
-            case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ when isHere -> Progress.REFUSED;
+            case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ when isLocal -> Progress.REFUSED;
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _, ReplicaReply.HeldDigest _ -> Progress.WAITING;
             case ReplicaReply.Stored _, ReplicaReply.PurgeVoted _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ ->
                 Progress.WAITING;
         };
     }
 
-    private Progress hearBehind(NodeId from, StoredObject object) {
+    private Progress onBehindReply(NodeId from, StoredObject object) {
         merged = merge.merge(merged, object);
         behind.add(from);
         number = behind.count() == target.replicas().size() && !target.awaitsRows() ? MERGING : ASKING;
@@ -125,10 +125,10 @@ public final class CatchUp implements WritePhase {
     /// Starts over after the local replica has refused the merge because of a purge. The local replica is asked at
     /// once, because it may have applied all events before the purge. The other replicas are asked at the next
     /// resend.
-    private void askAgain(int waitsMillis, Outputs<?> out) {
+    private void askAgain(int timeoutMillis, Outputs<?> out) {
         number = ASKING;
         merged = StoredObject.ABSENT;
         behind.clear();
-        ask(target.self(), 0, waitsMillis, out);
+        ask(target.self(), 0, timeoutMillis, out);
     }
 }

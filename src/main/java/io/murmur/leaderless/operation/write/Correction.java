@@ -12,9 +12,9 @@ import java.util.List;
 /// The phase of a write that follows a [RefusalCheck] if the local replica was out of date. It sends the missing
 /// state to the local replica, so that the write can be tried again.
 ///
-/// @param news the merged object of the replicas that were asked
+/// @param missingState the merged object of the replicas that were asked
 /// @param refusal the reason why the local replica refused the write
-public record Correction(Target target, Key key, StoredObject news, Failure refusal) implements WritePhase {
+public record Correction(Target target, Key key, StoredObject missingState, Failure refusal) implements WritePhase {
 
     public static final int NUMBER = 5;
 
@@ -24,7 +24,7 @@ public record Correction(Target target, Key key, StoredObject news, Failure refu
     }
 
     @Override
-    public void send(int waitsMillis, Now now, Outputs<?> out) {
-        out.send(target.self(), new ReplicaRequest.Merge(target.routing(NUMBER), key, news, List.of()));
+    public void send(int timeoutMillis, Now now, Outputs<?> out) {
+        out.send(target.self(), new ReplicaRequest.Merge(target.routing(NUMBER), key, missingState, List.of()));
     }
 }

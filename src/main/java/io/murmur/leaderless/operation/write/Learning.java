@@ -11,8 +11,8 @@ import java.util.List;
 /// The phase of a write in which the local replica merges the state that other replicas have reported. Afterwards the
 /// local replica executes the write again.
 ///
-/// @param news the state of the key that the other replicas have reported
-public record Learning(Target target, Key key, StoredObject news) implements WritePhase {
+/// @param missingState the state of the key that the other replicas have reported
+public record Learning(Target target, Key key, StoredObject missingState) implements WritePhase {
 
     public static final int NUMBER = 3;
 
@@ -22,7 +22,7 @@ public record Learning(Target target, Key key, StoredObject news) implements Wri
     }
 
     @Override
-    public void send(int waitsMillis, Now now, Outputs<?> out) {
-        out.send(target.self(), new ReplicaRequest.Merge(target.routing(NUMBER), key, news, List.of()));
+    public void send(int timeoutMillis, Now now, Outputs<?> out) {
+        out.send(target.self(), new ReplicaRequest.Merge(target.routing(NUMBER), key, missingState, List.of()));
     }
 }

@@ -13,7 +13,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.Tally;
 import io.murmur.machine.dialogue.Voters;
@@ -22,14 +22,14 @@ import io.murmur.machine.dialogue.Voters;
 /// This class is mutable.
 public final class OperationLookup implements WritePhase {
 
-    private final ReplicaRequest question;
+    private final ReplicaRequest request;
     private final Voters voters;
     private final int needed;
     private final ObjectMerge merge;
     private final Poll poll;
     /// The replicas that have replied, but may have forgotten the operation.
     private final Tally unsure;
-    private final boolean countsWhoRemembers;
+    private final boolean ignoresUnsureReplicas;
     private StoredObject merged = StoredObject.ABSENT;
     private boolean seen;
 
@@ -37,13 +37,13 @@ public final class OperationLookup implements WritePhase {
     /// That number can exceed the write's own quorum, because a read that saw the attempt may have asked fewer
     /// replicas (found by simulation).
     public OperationLookup(Target target, ClientOperation.Put put, Level level, Safeguards safeguards) {
-        this.question = new ReplicaRequest.Recall(target.routing(number()), put.key(), put.operation());
+        this.request = new ReplicaRequest.Recall(target.routing(number()), put.key(), put.operation());
         this.voters = target.voters();
         this.needed = level.witnesses(voters.size());
         this.merge = new ObjectMerge(safeguards);
-        this.poll = new Poll(voters, needed, Patience.ENDLESS);
+        this.poll = new Poll(voters, needed, RetryPolicy.ENDLESS);
         this.unsure = new Tally(voters);
-        this.countsWhoRemembers = safeguards.has(Safeguard.COUNT_WHO_REMEMBERS);
+        this.ignoresUnsureReplicas = safeguards.has(Safeguard.RETRY_CHECK_NEEDS_HISTORY);
     }
 
     @Override
@@ -52,18 +52,18 @@ public final class OperationLookup implements WritePhase {
     }
 
     @Override
-    public void send(int waitsMillis, Now now, Outputs<?> out) {
-        poll.ask(question, waitsMillis, now, out);
+    public void send(int timeoutMillis, Now now, Outputs<?> out) {
+        poll.ask(request, timeoutMillis, now, out);
     }
 
     /// Handles the reply of a replica.
     ///
     /// @return whether enough replicas have replied
-    public boolean hear(NodeId replica, ReplicaReply.Recalled reply) {
+    public boolean onReply(NodeId replica, ReplicaReply.Recalled reply) {
         if (poll.agree(replica)) {
             merged = merge.merge(merged, reply.object());
             seen |= reply.memory() == Memory.SEEN;
-            if (reply.memory() == Memory.FORGOTTEN && countsWhoRemembers) {
+            if (reply.memory() == Memory.FORGOTTEN && ignoresUnsureReplicas) {
                 unsure.add(replica);
             }
         }

@@ -12,15 +12,15 @@ public record PreviousAttempt(OperationId operation, StoredObject object) {
     ///
     /// An expiry does not count if it applies to a value that the key still holds. If that value is gone, the expiry
     /// was set before this operation, or for a value that this operation has superseded.
-    public boolean isOneOfSeveral() {
+    public boolean hasSiblingsToSupersede() {
         return object.siblings().stream().filter(sibling -> !sibling.isExpiry()).count() > 1
-                || (isAlive() && object.siblings().stream().anyMatch(this::isLeftOver));
+                || (holdsOwnEvent() && object.siblings().stream().anyMatch(this::isOrphanedExpiry));
     }
 
-    private boolean isLeftOver(Sibling sibling) {
+    private boolean isOrphanedExpiry(Sibling sibling) {
         return sibling.isExpiry()
                 && !sibling.operation().equals(operation)
-                && object.siblings().stream().noneMatch(other -> sibling.isAbout(other.dot()));
+                && object.siblings().stream().noneMatch(other -> sibling.expiryCovers(other.dot()));
     }
 
     /// Returns whether the retry may create the superseding event that the earlier attempt did not create.
@@ -29,10 +29,10 @@ public record PreviousAttempt(OperationId operation, StoredObject object) {
     /// siblings of its own, it is unknown whether the write should have superseded those siblings. A new event could
     /// then hide a later write. The same risk exists for elements and increments that were added in the meantime.
     public boolean mayBeFinished() {
-        return isAlive() && object.siblings().stream().noneMatch(sibling -> sibling.amount() != null);
+        return holdsOwnEvent() && object.siblings().stream().noneMatch(sibling -> sibling.amount() != null);
     }
 
-    private boolean isAlive() {
+    private boolean holdsOwnEvent() {
         return object.siblings().stream()
                 .anyMatch(sibling -> sibling.operation().equals(operation));
     }

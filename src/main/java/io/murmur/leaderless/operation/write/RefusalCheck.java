@@ -9,7 +9,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import org.jspecify.annotations.Nullable;
 
@@ -24,22 +24,22 @@ public final class RefusalCheck implements WritePhase {
     public static final int NUMBER = 4;
 
     private final NodeId self;
-    private final ReplicaRequest question;
+    private final ReplicaRequest request;
     private final Failure refusal;
     private final ObjectMerge merge;
     private final Poll poll;
     private StoredObject merged = StoredObject.ABSENT;
-    private @Nullable StoredObject own;
+    private @Nullable StoredObject localObject;
 
     /// Creates the check.
     ///
     /// @param needed the number of replicas that must reply. The local replica must always be among them
     public RefusalCheck(Target target, Key key, int needed, Failure refusal, ObjectMerge merge) {
         this.self = target.self();
-        this.question = new ReplicaRequest.Read(target.routing(NUMBER), key, Integer.MAX_VALUE);
+        this.request = new ReplicaRequest.Read(target.routing(NUMBER), key, Integer.MAX_VALUE);
         this.refusal = refusal;
         this.merge = merge;
-        this.poll = new Poll(target.voters(), needed, Patience.ENDLESS);
+        this.poll = new Poll(target.voters(), needed, RetryPolicy.ENDLESS);
     }
 
     @Override
@@ -48,19 +48,19 @@ public final class RefusalCheck implements WritePhase {
     }
 
     @Override
-    public void send(int waitsMillis, Now now, Outputs<?> out) {
-        poll.ask(question, waitsMillis, now, out);
+    public void send(int timeoutMillis, Now now, Outputs<?> out) {
+        poll.ask(request, timeoutMillis, now, out);
     }
 
     /// Records the object that a replica has sent.
     ///
     /// @return whether enough replicas have replied
-    public boolean hear(NodeId replica, StoredObject object) {
+    public boolean onReply(NodeId replica, StoredObject object) {
         if (poll.agree(replica)) {
             merged = merge.merge(merged, object);
-            own = replica.equals(self) ? object : own;
+            localObject = replica.equals(self) ? object : localObject;
         }
-        return own != null && poll.isEnough();
+        return localObject != null && poll.isEnough();
     }
 
     public Failure refusal() {
@@ -68,7 +68,7 @@ public final class RefusalCheck implements WritePhase {
     }
 
     /// Returns the merged object if the local replica lacks part of it, and otherwise null.
-    public @Nullable StoredObject news() {
-        return own != null && merged.equals(own) ? null : merged;
+    public @Nullable StoredObject missingState() {
+        return localObject != null && merged.equals(localObject) ? null : merged;
     }
 }

@@ -10,7 +10,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import java.util.List;
 import java.util.Objects;
@@ -54,7 +54,7 @@ public final class Replication implements WritePhase {
     public Replication(int number, Target target, int needed) {
         this.number = number;
         this.target = target;
-        this.acks = new Poll(target.voters(), needed, Patience.ENDLESS);
+        this.acks = new Poll(target.voters(), needed, RetryPolicy.ENDLESS);
     }
 
     /// Records that the local replica has created the event. Unless [#push] is called next, the other replicas must
@@ -81,7 +81,7 @@ public final class Replication implements WritePhase {
 
     /// Returns a replication of the same event in another epoch. Earlier acknowledgements do not carry over, because
     /// a replica may have dropped its rows in the meantime.
-    public Replication under(Target next, int needed) {
+    public Replication inNewEpoch(Target next, int needed) {
         Replication resumed = new Replication(number, next, needed);
         resumed.repeated = repeated;
         if (whole != null) {
@@ -104,7 +104,7 @@ public final class Replication implements WritePhase {
     }
 
     @Override
-    public void send(int waitsMillis, Now now, Outputs<?> out) {
+    public void send(int timeoutMillis, Now now, Outputs<?> out) {
         if (message != null) {
             for (NodeId replica : target.replicas()) {
                 if ((isResumed || !replica.equals(target.self())) && !acks.hasAgreed(replica)) {
@@ -119,7 +119,7 @@ public final class Replication implements WritePhase {
     /// Records that a replica has made the event durable.
     ///
     /// @return whether this is the first acknowledgement of that replica
-    public boolean store(NodeId replica) {
+    public boolean recordStored(NodeId replica) {
         return acks.agree(replica);
     }
 
@@ -136,7 +136,7 @@ public final class Replication implements WritePhase {
     /// Records that a replica has refused the event.
     ///
     /// @return whether too few replicas remain to reach the quorum
-    public boolean refuse(NodeId replica) {
+    public boolean recordRefused(NodeId replica) {
         acks.decline(replica);
         return acks.status() == Poll.Status.IMPOSSIBLE;
     }

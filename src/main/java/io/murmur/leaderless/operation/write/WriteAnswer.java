@@ -26,8 +26,8 @@ public final class WriteAnswer {
     }
 
     /// Sets whether the key had a visible value before.
-    public void existed(boolean did) {
-        existed = did;
+    public void existed(boolean hadValue) {
+        existed = hadValue;
     }
 
     /// Computes the number in the reply, such as the new value of a counter, from the state of W replicas.
@@ -36,9 +36,9 @@ public final class WriteAnswer {
     public void count(Effect effect, ConflictRule rule, boolean isFirst) {
         if (isFirst) {
             first = effect;
-            number = effect.number(rule, found);
+            number = effect.replyNumber(rule, found);
         } else if (first == null || !first.isStillCountedIn(effect)) {
-            number = effect.numberAgain(number, rule, found);
+            number = effect.replyNumberAfterSecondRound(number, rule, found);
         }
     }
 

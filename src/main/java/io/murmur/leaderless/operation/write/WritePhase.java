@@ -11,5 +11,5 @@ public sealed interface WritePhase permits CatchUp, OperationLookup, Replication
     int number();
 
     /// Sends the requests of this phase. A further call resends them only to the replicas that have not replied.
-    void send(int waitsMillis, Now now, Outputs<?> out);
+    void send(int timeoutMillis, Now now, Outputs<?> out);
 }

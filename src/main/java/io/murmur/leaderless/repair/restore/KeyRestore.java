@@ -13,7 +13,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Correlations;
-import io.murmur.machine.dialogue.Patience;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.Quorums;
 import java.util.List;
@@ -41,8 +41,8 @@ final class KeyRestore {
     private final long settledNanos;
     private final ObjectMerge merge;
     private Phase phase = Phase.WAITING;
-    private Poll poll = new Poll(List.of(), 0, Patience.steady(0, 0));
-    private StoredObject held = StoredObject.ABSENT;
+    private Poll poll = new Poll(List.of(), 0, RetryPolicy.fixedInterval(0, 0));
+    private StoredObject merged = StoredObject.ABSENT;
     private int needed;
     private long epoch;
     private long correlation;
@@ -76,8 +76,8 @@ final class KeyRestore {
     }
 
     /// Returns whether a reply with this correlation id belongs to the pending request.
-    boolean isAsked(long about) {
-        return isUnderWay() && about == correlation;
+    boolean isAsked(long replyCorrelation) {
+        return isUnderWay() && replyCorrelation == correlation;
     }
 
     /// Starts an attempt.
@@ -87,14 +87,14 @@ final class KeyRestore {
         List<NodeId> others =
                 replicas.nodes().stream().filter(node -> !node.equals(self)).toList();
         int enough = settings.safeguards().has(Safeguard.RESTORE_FROM_ENOUGH)
-                ? Quorums.meeting(
+                ? Quorums.intersecting(
                         replicas.nodes().size(), settings.namespaces().of(key).writeQuorum())
                 : 1;
         needed = Math.min(others.size(), Math.max(1, enough));
-        poll = new Poll(others, needed, Patience.steady(settings.answerMillis(), 1));
+        poll = new Poll(others, needed, RetryPolicy.fixedInterval(settings.answerMillis(), 1));
         epoch = replicas.epoch();
         phase = Phase.ASKING;
-        held = StoredObject.ABSENT;
+        merged = StoredObject.ABSENT;
         poll.ask(new ReplicaRequest.Read(routing(), key, Integer.MAX_VALUE), now, out);
     }
 
@@ -105,32 +105,32 @@ final class KeyRestore {
 
     void on(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
         if (phase == Phase.ASKING && poll.includes(from)) {
-            heard(from, reply, now, out);
+            onReplicaReply(from, reply, now, out);
         } else if (phase == Phase.STORING && from.equals(self)) {
             stored(reply, now, out);
         }
     }
 
-    private void heard(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
+    private void onReplicaReply(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
         if (reply instanceof ReplicaReply.Held(_, var object)) {
             poll.agree(from);
-            held = merge.merge(held, object);
+            merged = merge.merge(merged, object);
         } else {
             poll.decline(from);
         }
-        storeWhenHeard(now, out);
+        storeWhenAnswered(now, out);
     }
 
     /// Stores the merged object once every replica has replied or timed out. It waits for more than the required
     /// number, because only the replies of all replicas show everything that is left of the row.
-    private void storeWhenHeard(Now now, Outputs<RestoreNotice> out) {
+    private void storeWhenAnswered(Now now, Outputs<RestoreNotice> out) {
         if (poll.isOver() && poll.isEnough()) {
             boolean isAll = poll.isUnanimous() && now.hasReached(settledNanos);
             phase = Phase.STORING;
             dueNanos = now.nanosAfterMillis(settings.answerMillis());
-            out.send(self, new ReplicaRequest.Restore(routing(), key, held, isAll));
+            out.send(self, new ReplicaRequest.Restore(routing(), key, merged, isAll));
         } else if (poll.isOver()) {
-            again(now, out);
+            retryLater(now, out);
         }
     }
 
@@ -139,25 +139,25 @@ final class KeyRestore {
     private void stored(ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
         boolean isRefused = reply instanceof ReplicaReply.Refused(_, var reason) && reason != Refusal.BOOTSTRAPPING;
         if (isRefused || reply instanceof ReplicaReply.StaleEpoch) {
-            again(now, out);
+            retryLater(now, out);
         } else {
             phase = Phase.RESTORED;
             out.publish(new RestoreNotice.Restored(partition, key));
         }
     }
 
-    private void again(Now now, Outputs<RestoreNotice> out) {
+    private void retryLater(Now now, Outputs<RestoreNotice> out) {
         phase = Phase.WAITING;
-        dueNanos = now.nanosAfterMillis(settings.againMillis());
+        dueNanos = now.nanosAfterMillis(settings.retryDelayMillis());
         out.publish(new RestoreNotice.Deferred(partition, key, poll.agreed(), needed));
     }
 
     void tick(Now now, Outputs<RestoreNotice> out) {
         if (phase == Phase.ASKING) {
             poll.tick(now);
-            storeWhenHeard(now, out);
+            storeWhenAnswered(now, out);
         } else if (phase == Phase.STORING && now.hasReached(dueNanos)) {
-            again(now, out);
+            retryLater(now, out);
         }
     }
 }

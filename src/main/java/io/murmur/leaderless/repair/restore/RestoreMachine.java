@@ -64,22 +64,22 @@ public final class RestoreMachine implements ClusterMachine<RestoreInput, Restor
     }
 
     private void tick(boolean mayAct, ClusterState cluster, Now now, Outputs<RestoreNotice> out) {
-        int underWay = 0;
+        int inFlight = 0;
         for (KeyRestore key : keys.values()) {
             key.tick(now, out);
-            underWay += key.isUnderWay() ? 1 : 0;
+            inFlight += key.isUnderWay() ? 1 : 0;
         }
-        if (mayAct && underWay < Math.min(settings.atOnce(), keys.size())) {
-            begin(settings.atOnce() - underWay, cluster, now, out);
+        if (mayAct && inFlight < Math.min(settings.keysInFlightMax(), keys.size())) {
+            begin(settings.keysInFlightMax() - inFlight, cluster, now, out);
         }
     }
 
-    /// Starts attempts for at most `most` keys, and moves these keys to the end of the queue. Otherwise keys that
+    /// Starts attempts for at most `max` keys, and moves these keys to the end of the queue. Otherwise keys that
     /// wait for unreachable replicas would starve the other keys.
-    private void begin(int most, ClusterState cluster, Now now, Outputs<?> out) {
+    private void begin(int max, ClusterState cluster, Now now, Outputs<?> out) {
         List<Map.Entry<Key, KeyRestore>> due = keys.entrySet().stream()
                 .filter(entry -> entry.getValue().isDue(now))
-                .limit(most)
+                .limit(max)
                 .toList();
         for (var entry : due) {
             KeyRestore key = entry.getValue();

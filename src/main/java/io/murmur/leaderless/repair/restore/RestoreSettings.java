@@ -7,18 +7,18 @@ import io.murmur.machine.Safeguards;
 ///
 /// @param namespaces the namespaces, which define the write quorum of each key
 /// @param answerMillis the timeout of a request to a replica
-/// @param againMillis the pause after a failed attempt
+/// @param retryDelayMillis the pause after a failed attempt
 /// @param settleMillis the time after which no write that was in flight when the damage was found can still be
 ///     acknowledged
-/// @param atOnce the maximum number of keys that are restored concurrently
+/// @param keysInFlightMax the maximum number of keys that are restored concurrently
 /// @param keysMax the maximum number of damaged keys that are remembered. Scrub will report further keys again
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record RestoreSettings(
         NamespaceSource namespaces,
         long answerMillis,
-        long againMillis,
+        long retryDelayMillis,
         long settleMillis,
-        int atOnce,
+        int keysInFlightMax,
         int keysMax,
         Safeguards safeguards) {
 

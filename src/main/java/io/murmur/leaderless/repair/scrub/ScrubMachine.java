@@ -29,7 +29,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
     private final Budget budget;
     private final RequestSender requests;
     private List<Integer> partitions;
-    private int place;
+    private int partitionIndex;
     private int segment;
     private boolean isStarted;
     private long partitionBegunNanos;
@@ -45,7 +45,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
         this.settings = settings;
         this.budget = new Budget(settings.bytesPerSecond());
         this.requests = new RequestSender(ANSWER_MILLIS_MAX, 1, correlations);
-        this.place = partitions.isEmpty() ? 0 : (int) Long.remainderUnsigned(seed, partitions.size());
+        this.partitionIndex = partitions.isEmpty() ? 0 : (int) Long.remainderUnsigned(seed, partitions.size());
     }
 
     @Override
@@ -71,7 +71,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
             partitionBegunNanos = now.nanos();
             dueNanos = now.nanosAfterMillis(settings.everyMillis() / Math.max(1, partitions.size()));
         }
-        boolean isDue = !requests.isWaiting(now) && now.hasReached(dueNanos) && budget.hasRoom(now);
+        boolean isDue = !requests.isWaiting(now) && now.hasReached(dueNanos) && budget.mayProceed(now);
         if (isDue && !partitions.isEmpty()) {
             ask(now, out);
         }
@@ -81,7 +81,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
         if (segment == 0) {
             partitionBegunNanos = now.nanos();
         }
-        int partition = partitions.get(place % partitions.size());
+        int partition = partitions.get(partitionIndex % partitions.size());
         int bytes = budget.begin(settings.pageBytes(), now);
         requests.ask(self, new SyncRequest.Inspect(requests.correlation(), partition, segment, bytes), now, out);
     }
@@ -115,7 +115,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
     }
 
     private void nextPartition(Now now) {
-        place++;
+        partitionIndex++;
         segment = 0;
         long share = settings.everyMillis() / Math.max(1, partitions.size()) * NANOS_PER_MILLI;
         long due = partitionBegunNanos + share;

@@ -27,7 +27,7 @@ public record IndexRow(
 
     private static final int DELETED = 0;
     private static final int LIVING = 1;
-    private static final int ENDING = 2;
+    private static final int EXPIRING = 2;
 
     /// Creates a row that does not record how the object arrived.
     public IndexRow(long expiresAt, ObjectDigest digest, int size) {
@@ -50,13 +50,13 @@ public record IndexRow(
     }
 
     public byte[] encode() {
-        boolean ends = expiresAt != DELETED_AT && expiresAt != Expiry.NEVER;
+        boolean expires = expiresAt != DELETED_AT && expiresAt != Expiry.NEVER;
         BytesWriter out = new BytesWriter(32)
-                .u8(expiresAt == DELETED_AT ? DELETED : ends ? ENDING : LIVING)
+                .u8(expiresAt == DELETED_AT ? DELETED : expires ? EXPIRING : LIVING)
                 .i64(digest.version())
                 .i64(digest.content())
                 .varint(size);
-        if (ends) {
+        if (expires) {
             out.i64(expiresAt);
         }
         if (arrival != null) {
@@ -71,12 +71,12 @@ public record IndexRow(
     public static IndexRow decode(byte[] row) {
         BytesReader in = new BytesReader(row);
         int state = in.u8();
-        if (state > ENDING) {
+        if (state > EXPIRING) {
             throw new MalformedBytes("index rows of state " + state + " are not known to this version");
         }
         ObjectDigest digest = new ObjectDigest(in.i64(), in.i64());
         int size = in.count(Integer.MAX_VALUE);
-        long expiresAt = state == ENDING ? in.i64() : state == LIVING ? Expiry.NEVER : DELETED_AT;
+        long expiresAt = state == EXPIRING ? in.i64() : state == LIVING ? Expiry.NEVER : DELETED_AT;
         Provenance arrival = in.remaining() > 0 ? Provenance.readFrom(in) : null;
         IndexRow decoded = new IndexRow(expiresAt, digest, size, arrival);
         in.expectEnd();

@@ -9,9 +9,9 @@ import java.util.List;
 /// on it.
 ///
 /// @param wallMillis the time of arrival, by the clock of the replica's node
-public record Provenance(Way way, long wallMillis) {
+public record Provenance(Source source, long wallMillis) {
 
-    private static final List<Way> WAYS = List.of(Way.values());
+    private static final List<Source> SOURCES = List.of(Source.values());
 
     public Provenance {
         // A wrong clock may show a time before 1970.
@@ -19,7 +19,7 @@ public record Provenance(Way way, long wallMillis) {
     }
 
     /// The way in which the last change of a key reached the replica.
-    public enum Way {
+    public enum Source {
         /// This node coordinated the write.
         WRITTEN(0),
         /// The coordinator of the write sent the change.
@@ -34,14 +34,14 @@ public record Provenance(Way way, long wallMillis) {
 
         private final int code;
 
-        Way(int code) {
+        Source(int code) {
             this.code = code;
         }
 
-        private static Way of(int code) {
-            for (Way way : WAYS) {
-                if (way.code == code) {
-                    return way;
+        private static Source of(int code) {
+            for (Source source : SOURCES) {
+                if (source.code == code) {
+                    return source;
                 }
             }
             throw new MalformedBytes("arrivals of kind " + code + " are not known to this version");
@@ -49,13 +49,13 @@ public record Provenance(Way way, long wallMillis) {
     }
 
     public void writeTo(BytesWriter out) {
-        out.u8(way.code).varint(wallMillis);
+        out.u8(source.code).varint(wallMillis);
     }
 
     /// Decodes a provenance.
     ///
     /// @throws MalformedBytes when this version does not know the encoded kind
     public static Provenance readFrom(BytesReader in) {
-        return new Provenance(Way.of(in.u8()), in.varint());
+        return new Provenance(Source.of(in.u8()), in.varint());
     }
 }

@@ -20,7 +20,7 @@ public sealed interface ReplicaNotice extends Message {
     /// A key contains only deletes, and they are durable. The key is a candidate for a purge.
     ///
     /// @param digest the digest of the whole object
-    record KeyDied(int partition, Key key, long digest) implements ReplicaNotice {}
+    record KeyDeleted(int partition, Key key, long digest) implements ReplicaNotice {}
 
     /// This replica has started the purge of a key whose values had expired, and has removed those values.
     record KeyExpired(Key key) implements ReplicaNotice {}
@@ -34,7 +34,7 @@ public sealed interface ReplicaNotice extends Message {
     ///
     /// @param expiresAt the wall-clock time of the expiry in milliseconds, see
     ///     [io.murmur.leaderless.value.StoredObject#expiresAt]
-    record KeyEnds(int partition, long expiresAt) implements ReplicaNotice {}
+    record KeyWillExpire(int partition, long expiresAt) implements ReplicaNotice {}
 
     /// Asynchronous writes in these partitions are durable here. The other replicas must fetch them.
     record Unpushed(List<Integer> partitions) implements ReplicaNotice {

@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 /// superseded, its row in the dot index is deleted. A replica that later asks for that dot learns that it was
 /// superseded, and asks for the dot that superseded it.
 ///
-/// @param left further dots to delete from the dot index, because the index did not match `before`
+/// @param staleDots further dots to delete from the dot index, because the index did not match `before`
 /// @param arrival how the change reached this replica, or null if that is not recorded
 public record RowChange(
         int partition,
         Key key,
         StoredObject before,
         StoredObject after,
-        List<Dot> left,
+        List<Dot> staleDots,
         @Nullable Provenance arrival) {
 
     public RowChange {
-        left = List.copyOf(left);
+        staleDots = List.copyOf(staleDots);
     }
 
     /// Creates the change of a key whose rows are consistent.
@@ -35,23 +35,23 @@ public record RowChange(
     }
 
     /// Returns a copy of this change that records how and when it arrived.
-    public RowChange by(Provenance.Way way, Now now) {
-        return new RowChange(partition, key, before, after, left, new Provenance(way, now.ownMillis()));
+    public RowChange withProvenance(Provenance.Source source, Now now) {
+        return new RowChange(partition, key, before, after, staleDots, new Provenance(source, now.ownMillis()));
     }
 
     /// Returns the dots to delete from the dot index.
-    public List<Dot> dotsGone() {
-        List<Dot> gone = missingFrom(before, after);
-        for (Dot dot : left) {
+    public List<Dot> removedDots() {
+        List<Dot> removed = missingFrom(before, after);
+        for (Dot dot : staleDots) {
             if (!after.holds(dot)) {
-                gone.add(dot);
+                removed.add(dot);
             }
         }
-        return gone;
+        return removed;
     }
 
     /// Returns the dots to add to the dot index.
-    public List<Dot> dotsNew() {
+    public List<Dot> addedDots() {
         return missingFrom(after, before);
     }
 

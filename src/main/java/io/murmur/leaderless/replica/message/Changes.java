@@ -39,12 +39,12 @@ public final class Changes {
     }
 
     /// Returns whether a replica that holds `current` can apply the delta.
-    public static boolean isEnough(ReplicaRequest.MergeChange change, StoredObject current) {
+    public static boolean isApplicable(ReplicaRequest.MergeChange change, StoredObject current) {
         return current.context().dominates(change.before());
     }
 
     /// Expands a delta to a request that has the same effect on `current` as the whole object. Call this only if
-    /// [#isEnough] is true.
+    /// [#isApplicable] is true.
     public static ReplicaRequest.Merge wholeFor(StoredObject current, ReplicaRequest.MergeChange change) {
         Set<Dot> applied = new TreeSet<>(change.applied());
         List<Sibling> siblings = new ArrayList<>(current.siblings().size() + 1);

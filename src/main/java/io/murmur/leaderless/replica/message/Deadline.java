@@ -11,9 +11,9 @@ public record Deadline(boolean isNever, long nanos) {
 
     public static final Deadline NEVER = new Deadline(true, 0);
 
-    /// Returns the deadline that is `waitsMillis` from now, or [#NEVER] for [Outputs#NO_DEADLINE].
-    public static Deadline of(int waitsMillis, Now now) {
-        return waitsMillis == Outputs.NO_DEADLINE ? NEVER : new Deadline(false, now.nanosAfterMillis(waitsMillis));
+    /// Returns the deadline that is `timeoutMillis` from now, or [#NEVER] for [Outputs#NO_DEADLINE].
+    public static Deadline of(int timeoutMillis, Now now) {
+        return timeoutMillis == Outputs.NO_DEADLINE ? NEVER : new Deadline(false, now.nanosAfterMillis(timeoutMillis));
     }
 
     public boolean hasPassed(Now now) {

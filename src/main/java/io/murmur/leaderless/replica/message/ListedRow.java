@@ -5,10 +5,10 @@ import io.murmur.machine.Key;
 /// One key in a replica's page of a scan, with the information from its index row.
 ///
 /// @param content the content digest of the object. Only equal objects have equal digests
-public record ListedRow(Key key, long content, Shown shown) {
+public record ListedRow(Key key, long content, Visibility visibility) {
 
     /// The state of the object at the time that the request specifies.
-    public enum Shown {
+    public enum Visibility {
         /// The object has a visible value.
         LIVING,
         /// The object has only expired values.

@@ -93,11 +93,11 @@ public sealed interface ReplicaReply extends Message {
 
     /// A replica's vote on a [ReplicaRequest.PurgeVote] or a [ReplicaRequest.VoidVote].
     ///
-    /// @param holds whether the replica agrees. For a purge, it has exactly that object, synced to disk. For a void,
+    /// @param agrees whether the replica agrees. For a purge, it has exactly that object, synced to disk. For a void,
     ///     it has none of the events
     /// @param incarnations a digest of the incarnations of all replicas, as the voter knows them. A vote from before
     ///     a data directory lost data must not be counted together with a vote from after the loss
-    record PurgeVoted(long correlation, boolean holds, long incarnations) implements ReplicaReply {}
+    record PurgeVoted(long correlation, boolean agrees, long incarnations) implements ReplicaReply {}
 
     /// The key's whole object, or [StoredObject#ABSENT] if the replica does not know the key.
     record Held(long correlation, StoredObject object) implements OfRead {}

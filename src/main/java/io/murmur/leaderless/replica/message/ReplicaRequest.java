@@ -28,7 +28,7 @@ public sealed interface ReplicaRequest extends Message {
     }
 
     /// A request that only reads.
-    sealed interface Look extends ReplicaRequest {}
+    sealed interface Query extends ReplicaRequest {}
 
     /// Asks the replica to create the event of a write. Only a coordinator on the same node sends this request.
     ///
@@ -130,13 +130,13 @@ public sealed interface ReplicaRequest extends Message {
     record Joined(Routing routing) implements Change {}
 
     /// Asks for the object of a key, or for only its digest if the object is larger than `fullBytesMax`.
-    record Read(Routing routing, Key key, int fullBytesMax) implements Look {}
+    record Read(Routing routing, Key key, int fullBytesMax) implements Query {}
 
     /// A [Read] for a session that has seen events of the partition.
     ///
     /// @param seen the last event of each writer that the session has seen. A replica that has not applied all of
     ///     them replies that it is behind
-    record ReadAfter(Routing routing, Key key, int fullBytesMax, VersionVector seen) implements Look {}
+    record ReadAfter(Routing routing, Key key, int fullBytesMax, VersionVector seen) implements Query {}
 
     /// Asks for a page of index rows, including tombstones. The rows are sorted by their unsigned hash, starting at
     /// `fromHash`.
@@ -144,8 +144,8 @@ public sealed interface ReplicaRequest extends Message {
     /// @param limit the maximum number of rows with a visible value. The total number of rows may be 16 times as high
     /// @param wallMillis the time that decides whether a value has expired
     /// @param database the database whose keys are listed
-    record ListRows(Routing routing, long fromHash, int limit, long wallMillis, int database) implements Look {}
+    record ListRows(Routing routing, long fromHash, int limit, long wallMillis, int database) implements Query {}
 
     /// Asks for the number of keys in the partition that have a visible value.
-    record Count(Routing routing) implements Look {}
+    record Count(Routing routing) implements Query {}
 }

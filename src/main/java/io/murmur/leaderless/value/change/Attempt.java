@@ -8,16 +8,16 @@ public enum Attempt {
     /// The first event of a write that was forwarded to this node and was not looked up. In addition to the check for
     /// [#FIRST], the replica refuses it if another attempt has been looked up here. That attempt may have been
     /// executed on another node.
-    HANDED_OVER,
+    FORWARDED,
     /// The second event of the same attempt. It supersedes the first event and all siblings that the acknowledging
     /// replicas held.
     SUPERSEDE,
     /// The second event of the same attempt. It reverts the first event, because the key turned out to have another
     /// type. This applies only to elements and HyperLogLogs.
-    TAKE_BACK;
+    REVERT;
 
     /// Returns whether this is the first event of its attempt.
     public boolean isFirst() {
-        return this == FIRST || this == HANDED_OVER;
+        return this == FIRST || this == FORWARDED;
     }
 }

@@ -34,8 +34,8 @@ public final class Effect {
     /// @param beyond the additional state that the other replicas hold. With it, every write that was acknowledged
     ///     earlier is known
     /// @param applied the events of the change, and the events that they superseded
-    public record Seen(StoredObject object, StoredObject beyond, List<Dot> applied) {
-        public Seen {
+    public record Reported(StoredObject object, StoredObject beyond, List<Dot> applied) {
+        public Reported {
             applied = List.copyOf(applied);
         }
     }
@@ -43,13 +43,13 @@ public final class Effect {
     /// Creates the effect of `change`.
     ///
     /// @param wallMillis the time that decides whether a value has expired
-    public Effect(TypeChange change, OperationId operation, Seen seen, ObjectMerge merge, long wallMillis) {
+    public Effect(TypeChange change, OperationId operation, Reported reported, ObjectMerge merge, long wallMillis) {
         this.change = change;
         this.operation = operation;
-        this.object = seen.object();
-        this.beyond = seen.beyond();
+        this.object = reported.object();
+        this.beyond = reported.beyond();
         this.known = merge.merge(object, beyond);
-        this.applied = seen.applied();
+        this.applied = reported.applied();
         this.wallMillis = wallMillis;
     }
 
@@ -78,8 +78,8 @@ public final class Effect {
 
     /// Returns whether the change expired immediately, because of an expiry event that the coordinator's replica had
     /// not received.
-    public boolean isOver() {
-        return known.siblings().stream().anyMatch(sibling -> isOfThis(sibling) && known.endOf(sibling) <= wallMillis);
+    public boolean hasExpiredAtOnce() {
+        return known.siblings().stream().anyMatch(sibling -> containsChange(sibling) && known.expiryTimeOf(sibling) <= wallMillis);
     }
 
     /// Returns whether a second round must execute the change again on the merged state.
@@ -90,31 +90,31 @@ public final class Effect {
     /// Returns whether the key has another type, according to events that the coordinator's replica had not received.
     public boolean isOfWrongType(ConflictRule rule) {
         return beyond.isKnown()
-                && change.isMisplaced(knownBut(sibling -> isOfThis(sibling) || isLater(sibling)), rule, wallMillis);
+                && change.hasWrongType(knownWithout(sibling -> containsChange(sibling) || isLater(sibling)), rule, wallMillis);
     }
 
     /// Returns the number for the client's reply after the first round.
     ///
     /// @param found the elements named by the change that the coordinator's replica already held
-    public long number(ConflictRule rule, Collection<Value> found) {
-        return change.number(this, rule, found);
+    public long replyNumber(ConflictRule rule, Collection<Value> found) {
+        return change.replyNumber(this, rule, found);
     }
 
     /// Returns the number for the client's reply after the second round.
     ///
     /// @param first the number that the first round computed
-    public long numberAgain(long first, ConflictRule rule, Collection<Value> found) {
-        return change.numberAgain(first, this, rule, found);
+    public long replyNumberAfterSecondRound(long first, ConflictRule rule, Collection<Value> found) {
+        return change.replyNumberAfterSecondRound(first, this, rule, found);
     }
 
     /// Returns the causal history that the client receives with the reply.
-    public CausalPast told() {
-        return change.told(object);
+    public CausalPast pastForClient() {
+        return change.pastForClient(object);
     }
 
     /// Returns whether the change created this sibling or is counted in it.
-    public boolean isOfThis(Sibling sibling) {
-        return change.hasMade(sibling, this);
+    public boolean containsChange(Sibling sibling) {
+        return change.isContainedIn(sibling, this);
     }
 
     /// Returns whether the sibling is a running total that includes the first event of the change.
@@ -126,48 +126,48 @@ public final class Effect {
     /// the number of the first round, because other increments may have been added between the rounds.
     public boolean isStillCountedIn(Effect second) {
         return change.isIncrement()
-                && !isOver()
-                && second.object.siblings().stream().anyMatch(this::isOfThis);
+                && !hasExpiredAtOnce()
+                && second.object.siblings().stream().anyMatch(this::containsChange);
     }
 
     /// Returns whether the coordinator's replica wrote this sibling after the change.
     public boolean isLater(Sibling sibling) {
         return !applied.isEmpty()
-                && sibling.isOf(applied.getFirst().actor())
+                && sibling.isWrittenBy(applied.getFirst().actor())
                 && !object.context().covers(sibling.dot());
     }
 
     /// Returns whether `other` precedes this change in the order of concurrent writers ([Sibling#compareAsWriters]).
     public boolean isEarlier(Sibling other) {
-        return object.siblings().stream().anyMatch(own -> isOfThis(own) && Sibling.compareAsWriters(other, own) < 0);
+        return object.siblings().stream().anyMatch(own -> containsChange(own) && Sibling.compareAsWriters(other, own) < 0);
     }
 
-    /// Returns whether one of the siblings that `of` selects has expired according to the merged state.
-    public boolean hasExpired(Predicate<Sibling> of) {
-        return object.siblings().stream().anyMatch(sibling -> of.test(sibling) && known.endOf(sibling) <= wallMillis);
+    /// Returns whether one of the siblings that `selector` selects has expired according to the merged state.
+    public boolean hasExpired(Predicate<Sibling> selector) {
+        return object.siblings().stream().anyMatch(sibling -> selector.test(sibling) && known.expiryTimeOf(sibling) <= wallMillis);
     }
 
     /// Returns the state before the change. Concurrent changes that see each other are ordered by timestamp, so the
     /// state includes only those with an earlier timestamp.
     public StoredObject before() {
-        return knownBut(
-                sibling -> isOfThis(sibling) || (!object.context().covers(sibling.dot()) && !isEarlier(sibling)));
+        return knownWithout(
+                sibling -> containsChange(sibling) || (!object.context().covers(sibling.dot()) && !isEarlier(sibling)));
     }
 
-    private StoredObject knownBut(Predicate<Sibling> without) {
+    private StoredObject knownWithout(Predicate<Sibling> without) {
         return known.only(known.siblings().stream().filter(without.negate()).toList());
     }
 
     /// Returns the merged state without the later increments of the coordinator's replica, so that each increment on
     /// that replica returns a different number. If another event has already superseded this increment, returns the
     /// state of the coordinator's replica instead.
-    public StoredObject inTurn() {
+    public StoredObject withoutLaterIncrements() {
         Sibling own = applied.isEmpty() ? null : object.find(applied.getFirst());
         if (own == null) {
             return known;
         }
         List<Sibling> siblings = new ArrayList<>(known.siblings());
-        siblings.replaceAll(sibling -> isOfThis(sibling) ? own : sibling);
+        siblings.replaceAll(sibling -> containsChange(sibling) ? own : sibling);
         return siblings.contains(own) ? known.only(siblings) : object;
     }
 }

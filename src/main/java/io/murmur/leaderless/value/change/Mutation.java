@@ -83,7 +83,7 @@ public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange {
 
     /// Returns this write as it must be executed in a second round. An increment remembers `event`, the event of the
     /// first round, so that the amount is not added twice.
-    default Mutation anew(Dot event) {
+    default Mutation forSecondRound(Dot event) {
         return this;
     }
 
@@ -106,7 +106,7 @@ public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange {
     /// Returns whether the reply reports what the write changed, and so depends on the order of writes. Concurrent
     /// writes of this kind must be executed one after the other. For example, the first of two `DEL` commands counts
     /// the key, and the second does not.
-    default boolean isAnsweredInTurn() {
+    default boolean replyDependsOnOrder() {
         return !(this instanceof Set || this instanceof Expire);
     }
 }

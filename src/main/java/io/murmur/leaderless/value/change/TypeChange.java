@@ -25,7 +25,7 @@ public non-sealed interface TypeChange extends Mutation {
     }
 
     /// Returns whether this change created the sibling or is counted in it.
-    default boolean hasMade(Sibling sibling, Effect effect) {
+    default boolean isContainedIn(Sibling sibling, Effect effect) {
         return sibling.part() != null && sibling.operation().equals(effect.operation());
     }
 
@@ -41,7 +41,7 @@ public non-sealed interface TypeChange extends Mutation {
     /// @param others the known state of the key without this change
     /// @param rule decides which of several plain values readers see
     /// @param wallMillis the time that decides whether a value has expired
-    default boolean isMisplaced(StoredObject others, ConflictRule rule, long wallMillis) {
+    default boolean hasWrongType(StoredObject others, ConflictRule rule, long wallMillis) {
         return false;
     }
 
@@ -49,20 +49,20 @@ public non-sealed interface TypeChange extends Mutation {
     ///
     /// @param rule decides which of several plain values readers see
     /// @param found the elements named by the change that the coordinator's replica already held
-    long number(Effect effect, ConflictRule rule, Collection<Value> found);
+    long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found);
 
     /// Returns the number for the client's reply after the second round, when the replicas hold the result of the
     /// first round.
     ///
     /// @param first the number that the first round computed
-    default long numberAgain(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
-        return isIncrement() ? number(effect, rule, found) : first;
+    default long replyNumberAfterSecondRound(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
+        return isIncrement() ? replyNumber(effect, rule, found) : first;
     }
 
     /// Returns the causal history that the client receives with the reply.
     ///
     /// @param object the object as the coordinator's replica stored it
-    default CausalPast told(StoredObject object) {
+    default CausalPast pastForClient(StoredObject object) {
         return object.past();
     }
 }

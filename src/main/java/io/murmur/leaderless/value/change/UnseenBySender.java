@@ -99,10 +99,10 @@ public final class UnseenBySender {
                 .filter(sibling -> !sent.context().covers(sibling.dot()))
                 .anyMatch(sibling -> sibling.isExpiry()
                         || isOneOf(names, isRemoval, sibling.element())
-                        || isSomethingElse(changed.getFirst().type(), sibling));
+                        || hasOtherType(changed.getFirst().type(), sibling));
     }
 
-    private static boolean isSomethingElse(KeyType type, Sibling sibling) {
+    private static boolean hasOtherType(KeyType type, Sibling sibling) {
         Element element = sibling.element();
         return sibling.isValue() && (element == null || element.type() != type);
     }

@@ -27,11 +27,11 @@ final class WholeKey {
     }
 
     private static int siblingsLeft(StoredObject current, VersionVector known) {
-        int left = 0;
+        int remaining = 0;
         for (Sibling sibling : current.siblings()) {
-            left += sibling.isOneOfMany() || known.covers(sibling.dot()) ? 0 : 1;
+            remaining += sibling.isOneOfMany() || known.covers(sibling.dot()) ? 0 : 1;
         }
-        return left;
+        return remaining;
     }
 
     static StoredObject applyTo(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
@@ -41,9 +41,9 @@ final class WholeKey {
         }
         CausalPast past = terms.past();
         if (written.isDelete() && !terms.has(Safeguard.DELETE_HAS_DOT)) {
-            List<Sibling> left = new ArrayList<>(current.siblings());
-            left.removeIf(sibling -> past.context().covers(sibling.dot()));
-            return StoredObject.of(current.context().merge(past.context()), left);
+            List<Sibling> remaining = new ArrayList<>(current.siblings());
+            remaining.removeIf(sibling -> past.context().covers(sibling.dot()));
+            return StoredObject.of(current.context().merge(past.context()), remaining);
         }
         return terms.merge().write(current, past, written);
     }
@@ -51,26 +51,26 @@ final class WholeKey {
     private static Sibling written(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
         Value value = write.value();
         long end = write.end();
-        boolean ends = value != null && end != Lifetime.PLAIN;
-        Expiry expiry = !ends ? null : end == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(end);
+        boolean expires = value != null && end != Lifetime.PLAIN;
+        Expiry expiry = !expires ? null : end == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(end);
         if (write instanceof Mutation.Expire) {
             VersionVector appliesTo = current.context().merge(terms.past().context());
-            expiry = new Expiry(end, saidMillis(current, appliesTo, terms.wallMillis()), appliesTo);
+            expiry = new Expiry(end, issuedMillis(current, appliesTo, terms.wallMillis()), appliesTo);
         }
         return new Sibling(events.first(), events.hybridTime(), terms.operation(), value, expiry);
     }
 
     /// Returns the time at which a new expiry event counts as issued. If the event follows an expiry that has not
     /// passed yet, it inherits the issue time of that expiry, because the values have not expired in between.
-    private static long saidMillis(StoredObject current, VersionVector appliesTo, long wallMillis) {
-        long said = wallMillis;
+    private static long issuedMillis(StoredObject current, VersionVector appliesTo, long wallMillis) {
+        long issued = wallMillis;
         for (Sibling sibling : current.siblings()) {
             Expiry before = sibling.expiry();
             boolean isFollowed = before != null && !before.hasPassed(wallMillis);
             if (sibling.isExpiry() && before != null && isFollowed && appliesTo.covers(sibling.dot())) {
-                said = Math.min(said, before.saidMillis());
+                issued = Math.min(issued, before.issuedMillis());
             }
         }
-        return said;
+        return issued;
     }
 }

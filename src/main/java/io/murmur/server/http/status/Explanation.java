@@ -37,7 +37,7 @@ public record Explanation(
         int database,
         int slot,
         int partition,
-        Rules namespace,
+        NamespaceSettings namespace,
         List<String> owners,
         @Nullable String type,
         @Nullable String shown,
@@ -47,7 +47,7 @@ public record Explanation(
         List<Replica> replicas,
         List<String> silent,
         Map<String, String> declined,
-        @Nullable Led led) {
+        @Nullable ConsensusDetails led) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;
@@ -72,8 +72,8 @@ public record Explanation(
     /// @param leader the name of the leader; null if the leader is unknown, and for `paxos`
     /// @param agree false if the replicas differ and no write explains the difference
     /// @param rows the row of each replica, sorted by the name of the replica
-    public record Led(@Nullable String leader, boolean agree, List<Row> rows) {
-        public Led {
+    public record ConsensusDetails(@Nullable String leader, boolean agree, List<Row> rows) {
+        public ConsensusDetails {
             rows = List.copyOf(rows);
         }
     }
@@ -97,7 +97,7 @@ public record Explanation(
     /// @param readOwners the read quorum (R)
     /// @param conflict how concurrent writes are resolved: `siblings`, `last writer`, `a leader decides` or
     ///     [#BY_MAJORITY]
-    public record Rules(String name, int owners, int writeOwners, int readOwners, String conflict) {}
+    public record NamespaceSettings(String name, int owners, int writeOwners, int readOwners, String conflict) {}
 
     /// A write or delete of the key or of one of its elements.
     ///

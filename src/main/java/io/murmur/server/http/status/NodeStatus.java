@@ -40,7 +40,7 @@ public record NodeStatus(
         @Nullable Integrity integrity,
         @Nullable Databases databases,
         @Nullable Certificates certificates,
-        @Nullable Led led,
+        @Nullable ConsensusPartitions led,
         @Nullable List<BlockedTransactions> blockedTransactions) {
 
     /// The format version that this release writes.
@@ -141,7 +141,7 @@ public record NodeStatus(
             boolean answers,
             double forSeconds,
             String pekko,
-            @Nullable Heard heard) {}
+            @Nullable GossipReport heard) {}
 
     /// The last report that arrived from a node by gossip.
     ///
@@ -152,7 +152,7 @@ public record NodeStatus(
     /// @param replicas a digest that is equal on nodes that have the same partitions and the same data
     /// @param roundTripSeconds the smoothed round-trip times to other nodes, by node name. In a large cluster, only
     ///     some nodes are included.
-    public record Heard(
+    public record GossipReport(
             double ageSeconds,
             long operationsPerSecond,
             long inFlight,
@@ -161,7 +161,7 @@ public record NodeStatus(
             long settingsVersion,
             String replicas,
             Map<String, Double> roundTripSeconds) {
-        public Heard {
+        public GossipReport {
             roundTripSeconds = Collections.unmodifiableMap(new TreeMap<>(roundTripSeconds));
         }
     }
@@ -277,7 +277,7 @@ public record NodeStatus(
     /// @param leads the number of partitions that this node believes it leads, by namespace
     /// @param leaders for each namespace, the number of local replicas that follow each leader, by the leader's node
     ///     id; null if the node runs an older release
-    public record Led(
+    public record ConsensusPartitions(
             int partitions,
             int fetching,
             Map<String, Integer> leads,

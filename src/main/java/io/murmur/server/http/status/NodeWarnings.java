@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 public final class NodeWarnings {
 
     /// The fraction of the allowed clock offset above which a warning is given.
-    private static final double GUARD_SHARE = 0.5;
+    private static final double CLOCK_WARNING_FRACTION = 0.5;
 
     /// The delay of `passive` writes above which a warning is given. Other replicas normally fetch a write within
     /// milliseconds, or within about a second if a message is lost.
-    private static final double BEHIND_SECONDS = 5;
+    private static final double LAG_WARNING_SECONDS = 5;
 
     /// The maximum number of programs that one warning names.
     private static final int PROGRAMS_MAX = 3;
@@ -25,7 +25,7 @@ public final class NodeWarnings {
     /// Returns the warnings for these nodes, grouped by kind of problem.
     public static List<String> of(List<NodeStatus> nodes) {
         NodeWarnings warnings = new NodeWarnings();
-        nodes.forEach(warnings::kept);
+        nodes.forEach(warnings::handoff);
         nodes.forEach(warnings::fetching);
         nodes.forEach(warnings::disk);
         nodes.forEach(warnings::clock);
@@ -44,7 +44,7 @@ public final class NodeWarnings {
                 + "; start that node, or run murmur transactions --resolve " + blocked.coordinator();
     }
 
-    private void kept(NodeStatus status) {
+    private void handoff(NodeStatus status) {
         if (status.keys().kept() > 0) {
             found.add(status.node().name() + " keeps " + status.keys().kept() + " keys for replicas that it could not reach; it hands them off when enough of those"
  + " replicas are reachable again");
@@ -52,13 +52,13 @@ public final class NodeWarnings {
     }
 
     private void fetching(NodeStatus status) {
-        NodeStatus.Led led = status.led();
-        if (led != null && led.fetching() > 0) {
+        NodeStatus.ConsensusPartitions consensus = status.led();
+        if (consensus != null && consensus.fetching() > 0) {
             NodeStatus.Cluster cluster = status.cluster();
             boolean hasPaxos = cluster != null
                     && cluster.namespaces().stream().anyMatch(namespace -> "paxos".equals(namespace.protocol()));
-            found.add(status.node().name() + " fetches rows of " + led.fetching()
-                    + (led.fetching() == 1 ? " partition" : " partitions")
+            found.add(status.node().name() + " fetches rows of " + consensus.fetching()
+                    + (consensus.fetching() == 1 ? " partition" : " partitions")
                     + (hasPaxos ? " from other replicas" : " from their leaders")
                     + "; until it has them, the cluster tolerates fewer node failures");
         }
@@ -76,7 +76,7 @@ public final class NodeWarnings {
         NodeStatus.Clock clock = status.clock();
         double lead = clock.leadSeconds();
         double guard = clock.guardSeconds();
-        if (guard > 0 && Math.abs(lead) > guard * GUARD_SHARE) {
+        if (guard > 0 && Math.abs(lead) > guard * CLOCK_WARNING_FRACTION) {
             found.add("the clock of " + status.node().name() + " runs " + Texts.seconds(Math.abs(lead))
                     + (lead > 0 ? " ahead of" : " behind") + " its peers'; it refuses writes at a difference of "
                     + Texts.seconds(guard));
@@ -94,7 +94,7 @@ public final class NodeWarnings {
             found.add(status.node().name() + " has read corrupt rows " + integrity.flaws()
             + " times since it started; murmur verify lists them");
         }
-        if (integrity != null && integrity.behindSeconds() > BEHIND_SECONDS) {
+        if (integrity != null && integrity.behindSeconds() > LAG_WARNING_SECONDS) {
             found.add("other replicas have not fetched passive writes of "
                     + status.node().name() + " for " + Texts.span(integrity.behindSeconds())
                     + ": they are only on its disk");
@@ -114,7 +114,7 @@ public final class NodeWarnings {
         NodeStatus.Certificates certificates = status.certificates();
         if (certificates != null) {
             Stream.concat(certificates.errors().stream(), certificates.warnings().stream())
-                    .forEach(sentence -> found.add(status.node().name() + ": " + sentence));
+                    .forEach(message -> found.add(status.node().name() + ": " + message));
         }
     }
 

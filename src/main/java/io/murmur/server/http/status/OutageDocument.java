@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param node the node that handled the request
 /// @param at the time of the request
 /// @param cuts the outages, newest first
-public record OutageDocument(int format, String node, String cluster, String at, List<Seen> cuts) {
+public record OutageDocument(int format, String node, String cluster, String at, List<PeerOutage> cuts) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;
@@ -39,7 +39,7 @@ public record OutageDocument(int format, String node, String cluster, String at,
     ///     if that has not happened yet, or did not happen before the next outage or restart
     /// @param conflicts the number of keys that were written on both sides
     /// @param keys the first of those keys; empty if the document contains only counters
-    public record Seen(
+    public record PeerOutage(
             String peer,
             boolean sinceStart,
             String from,
@@ -51,7 +51,7 @@ public record OutageDocument(int format, String node, String cluster, String at,
             @Nullable Double agreedSeconds,
             long conflicts,
             List<Conflict> keys) {
-        public Seen {
+        public PeerOutage {
             Objects.requireNonNull(peer, "an outage has no peer");
             keys = List.copyOf(keys);
         }

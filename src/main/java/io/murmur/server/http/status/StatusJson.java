@@ -60,25 +60,25 @@ public final class StatusJson {
         return read(json, Explanation.class);
     }
 
-    public static byte[] write(OutageDocument cuts) {
-        return bytes(cuts);
+    public static byte[] write(OutageDocument outages) {
+        return bytes(outages);
     }
 
     /// Parses an [OutageDocument].
     ///
     /// @throws IOException if the JSON is not such a document; the message says why
-    public static OutageDocument readCuts(byte[] json) throws IOException {
+    public static OutageDocument readOutages(byte[] json) throws IOException {
         return read(json, OutageDocument.class);
     }
 
-    public static byte[] write(RecoveryDocument remains) {
-        return bytes(remains);
+    public static byte[] write(RecoveryDocument recovery) {
+        return bytes(recovery);
     }
 
     /// Parses a [RecoveryDocument].
     ///
     /// @throws IOException if the JSON is not such a document; the message says why
-    public static RecoveryDocument readRemains(byte[] json) throws IOException {
+    public static RecoveryDocument readRecovery(byte[] json) throws IOException {
         return read(json, RecoveryDocument.class);
     }
 

@@ -21,7 +21,7 @@ public record TransactionsDocument(List<Transaction> transactions) {
     /// Returns the number of transactions with this outcome.
     public long count(String outcome) {
         return transactions.stream()
-                .filter(one -> outcome.equals(one.outcome()))
+                .filter(transaction -> outcome.equals(transaction.outcome()))
                 .count();
     }
 

@@ -52,9 +52,9 @@ public record Verification(
         List<String> silent,
         Map<String, String> declined,
         List<Partition> partitions,
-        List<OutageDocument.Seen> cuts,
-        @Nullable LedVerification led,
-        @Nullable LedVerification paxos) {
+        List<OutageDocument.PeerOutage> cuts,
+        @Nullable ConsensusVerification led,
+        @Nullable ConsensusVerification paxos) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;
@@ -85,7 +85,7 @@ public record Verification(
             int firstSlot,
             int lastSlot,
             String verdict,
-            List<Owner> owners,
+            List<ReplicaState> owners,
             List<DifferingKey> keys,
             List<Damage> damage,
             long moreDamage) {
@@ -102,7 +102,7 @@ public record Verification(
     /// @param clock a digest of the replica's partition clock; equal clocks have equal digests
     /// @param events the number of events that the replica has applied
     /// @param root the root hash of the replica's Merkle tree
-    public record Owner(String name, String id, long epoch, String clock, long events, String root) {}
+    public record ReplicaState(String name, String id, long epoch, String clock, long events, String root) {}
 
     /// A key that differs between replicas.
     ///

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// writes a key.
 public final class AdminCommands {
 
-    private static final List<String> ONLY_IN_CLUSTERS = List.of("READONLY", "READWRITE", "ASKING");
+    private static final List<String> CLUSTER_ONLY_COMMANDS = List.of("READONLY", "READWRITE", "ASKING");
     private static final Reply NO_CLUSTER = Reply.error("This instance has cluster support disabled");
 
     private final ServerFacts server;
@@ -33,13 +33,13 @@ public final class AdminCommands {
     }
 
     /// Registers the handlers of these commands in `registry`.
-    public void writeInto(CommandRegistry registry) {
-        writeConnectionInto(registry);
-        writeClientInto(registry);
-        var facts = new FactCommands(table);
+    public void registerIn(CommandRegistry registry) {
+        registerConnectionCommands(registry);
+        registerClientCommands(registry);
+        var facts = new IntrospectionCommands(table);
         registry.serve("COMMAND", facts::all)
                 .serve("COMMAND COUNT", facts::count)
-                .serve("COMMAND DOCS", facts::documents)
+                .serve("COMMAND DOCS", facts::docs)
                 .serve("COMMAND GETKEYS", facts::keys)
                 .serve("COMMAND GETKEYSANDFLAGS", facts::keysAndFlags)
                 .serve("COMMAND INFO", facts::info)
@@ -53,11 +53,11 @@ public final class AdminCommands {
                 .serve("LOLWUT", commands::version)
                 .serveAfterEarlier("INFO", new InfoCommand(server, keyspace)::info);
         if (server.cluster().mode() == ServerMode.CLUSTER) {
-            writeClusterInto(registry);
+            registerClusterCommands(registry);
         } else {
-            refuseClusterIn(registry);
+            registerClusterErrors(registry);
         }
-        new SessionCommands(server.cluster()).writeInto(registry);
+        new SessionCommands(server.cluster()).registerIn(registry);
     }
 
     private void topology(Call call) {
@@ -65,7 +65,7 @@ public final class AdminCommands {
         call.answer(TopologyCommand.replyOf(server.topology().topology()));
     }
 
-    private void writeConnectionInto(CommandRegistry registry) {
+    private void registerConnectionCommands(CommandRegistry registry) {
         var connection = new ConnectionCommands(server);
         registry.serve("PING", connection::ping)
                 .serve("ECHO", connection::echo)
@@ -73,7 +73,7 @@ public final class AdminCommands {
                 .serve("SELECT", connection::select);
     }
 
-    private void writeClientInto(CommandRegistry registry) {
+    private void registerClientCommands(CommandRegistry registry) {
         var client = new ClientCommands(server);
         registry.serve("CLIENT GETNAME", client::getName)
                 .serve("CLIENT SETNAME", client::setName)
@@ -87,7 +87,7 @@ public final class AdminCommands {
                 .serve("CLIENT NO-TOUCH", client::ignoreSwitch);
     }
 
-    private void writeClusterInto(CommandRegistry registry) {
+    private void registerClusterCommands(CommandRegistry registry) {
         var cluster = new ClusterCommands(server.cluster());
         registry.serve("READONLY", cluster::ok)
                 .serve("READWRITE", cluster::ok)
@@ -99,7 +99,7 @@ public final class AdminCommands {
                 .serve("CLUSTER MYID", cluster::myId)
                 .serve("CLUSTER MYSHARDID", cluster::myId)
                 .serve("CLUSTER KEYSLOT", cluster::keySlot)
-                .serve("CLUSTER LINKS", cluster::nothing)
+                .serve("CLUSTER LINKS", cluster::emptyList)
                 .serve("CLUSTER REPLICAS", cluster::replicas)
                 .serve("CLUSTER SLAVES", cluster::replicas)
                 .serve("CLUSTER COUNT-FAILURE-REPORTS", cluster::failureReports);
@@ -107,10 +107,10 @@ public final class AdminCommands {
 
     /// Makes the cluster commands reply that cluster support is disabled, as a standalone Redis does. Clients send
     /// `CLUSTER` commands to find out whether the server is a cluster.
-    private void refuseClusterIn(CommandRegistry registry) {
+    private void registerClusterErrors(CommandRegistry registry) {
         for (CommandFacts facts : table.all()) {
-            boolean isOfCluster = facts.name().startsWith("CLUSTER ") || ONLY_IN_CLUSTERS.contains(facts.name());
-            if (facts.isServed() && isOfCluster) {
+            boolean isClusterCommand = facts.name().startsWith("CLUSTER ") || CLUSTER_ONLY_COMMANDS.contains(facts.name());
+            if (facts.isServed() && isClusterCommand) {
                 registry.serve(facts.name(), call -> call.answer(NO_CLUSTER));
             }
         }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /// Implements the subcommands of `CLIENT` that list, name and close connections.
 final class ClientCommands {
 
-    private static final List<String> OTHER_TYPES = List.of("master", "replica", "slave");
+    private static final List<String> REPLICATION_CLIENT_TYPES = List.of("master", "replica", "slave");
     private static final Reply SYNTAX_ERROR = Reply.error("syntax error");
     private final ServerFacts server;
 
@@ -24,11 +24,11 @@ final class ClientCommands {
 
     void setName(Call call) {
         String name = call.request().text(2);
-        String fault = Session.faultOfName(name, "Client names");
-        if (fault == null) {
+        String error = Session.validateName(name, "Client names");
+        if (error == null) {
             call.session().rename(name);
         }
-        call.answer(fault == null ? Replies.OK : Reply.error(fault));
+        call.answer(error == null ? Replies.OK : Reply.error(error));
     }
 
     void getName(Call call) {
@@ -39,14 +39,14 @@ final class ClientCommands {
     void setInfo(Call call) {
         Request request = call.request();
         String value = request.text(3);
-        String fault = Session.faultOfName(value, request.text(2));
-        if (fault != null) {
-            call.answer(Reply.error(fault));
+        String error = Session.validateName(value, request.text(2));
+        if (error != null) {
+            call.answer(Reply.error(error));
         } else if (request.is(2, "LIB-NAME")) {
-            call.session().nameLibrary(value);
+            call.session().setLibraryName(value);
             call.answer(Replies.OK);
         } else if (request.is(2, "LIB-VER")) {
-            call.session().versionLibrary(value);
+            call.session().setLibraryVersion(value);
             call.answer(Replies.OK);
         } else {
             call.answer(Reply.error("Unrecognized option '" + request.text(2) + "'"));
@@ -71,7 +71,7 @@ final class ClientCommands {
             }
             chosen.removeIf(session -> !ids.contains(session.id()));
         } else if (request.size() == 4 && request.is(2, "TYPE")) {
-            keepType(chosen, request, 3);
+            filterByType(chosen, request, 3);
         } else if (request.size() > 2) {
             call.answer(SYNTAX_ERROR);
             return;
@@ -93,15 +93,15 @@ final class ClientCommands {
             return;
         }
         List<Session> chosen = new ArrayList<>(server.sessions().all());
-        boolean sparesSelf = true;
+        boolean skipsSelf = true;
         for (int at = 2; at < request.size(); at += 2) {
-            if (at + 1 == request.size() || !narrow(chosen, request, at)) {
+            if (at + 1 == request.size() || !applyFilter(chosen, request, at)) {
                 call.answer(SYNTAX_ERROR);
                 return;
             }
-            sparesSelf = request.is(at, "SKIPME") ? !request.is(at + 1, "no") : sparesSelf;
+            skipsSelf = request.is(at, "SKIPME") ? !request.is(at + 1, "no") : skipsSelf;
         }
-        if (sparesSelf) {
+        if (skipsSelf) {
             chosen.remove(call.session());
         }
         close(chosen, call);
@@ -111,10 +111,10 @@ final class ClientCommands {
     /// Removes the sessions that do not match the filter at argument `at`.
     ///
     /// @return false if the filter is invalid
-    private static boolean narrow(List<Session> chosen, Request request, int at) {
+    private static boolean applyFilter(List<Session> chosen, Request request, int at) {
         String wanted = request.text(at + 1);
         if (request.is(at, "TYPE")) {
-            keepType(chosen, request, at + 1);
+            filterByType(chosen, request, at + 1);
         } else if (request.is(at, "USER")) {
             chosen.removeIf(session -> !session.user().name().equals(wanted));
         } else if (request.is(at, "ID")) {
@@ -132,8 +132,8 @@ final class ClientCommands {
 
     /// Removes the sessions that do not have the client type at argument `at`. Every client has the type `normal` or
     /// `pubsub`, because replicas do not use this port.
-    private static void keepType(List<Session> chosen, Request request, int at) {
-        if (OTHER_TYPES.stream().anyMatch(type -> request.is(at, type))) {
+    private static void filterByType(List<Session> chosen, Request request, int at) {
+        if (REPLICATION_CLIENT_TYPES.stream().anyMatch(type -> request.is(at, type))) {
             chosen.clear();
         } else if (request.is(at, "normal") || request.is(at, "pubsub")) {
             chosen.removeIf(session -> session.isSubscribed() != request.is(at, "pubsub"));
@@ -156,11 +156,11 @@ final class ClientCommands {
     void reply(Call call) {
         Request request = call.request();
         if (request.is(2, "ON")) {
-            call.session().want(ReplyMode.ON);
+            call.session().setReplyMode(ReplyMode.ON);
         } else if (request.is(2, "OFF")) {
-            call.session().want(ReplyMode.OFF);
+            call.session().setReplyMode(ReplyMode.OFF);
         } else if (request.is(2, "SKIP")) {
-            call.session().want(call.session().replyMode() == ReplyMode.OFF ? ReplyMode.OFF : ReplyMode.SKIP_NEXT);
+            call.session().setReplyMode(call.session().replyMode() == ReplyMode.OFF ? ReplyMode.OFF : ReplyMode.SKIP_NEXT);
         } else {
             call.answer(SYNTAX_ERROR);
             return;

@@ -29,12 +29,12 @@ final class ClusterCommands {
         List<Reply> ranges = new ArrayList<>();
         for (SlotRange range : cluster.readBy(call.session().mapReader()).ranges()) {
             ClusterNode node = range.node();
-            ranges.add(Reply.listing(
+            ranges.add(Reply.array(
                     Reply.number(range.first()),
                     Reply.number(range.last()),
-                    Reply.listing(Reply.bulk(node.host()), Reply.number(node.port()), Reply.bulk(node.shownId()))));
+                    Reply.array(Reply.bulk(node.host()), Reply.number(node.port()), Reply.bulk(node.shownId()))));
         }
-        call.answer(new Reply.Listing(ranges));
+        call.answer(new Reply.Array(ranges));
     }
 
     void shards(Call call) {
@@ -46,14 +46,14 @@ final class ClusterCommands {
                 slots.add(Reply.number(range.first()));
                 slots.add(Reply.number(range.last()));
             }
-            shards.add(Reply.pairs(
-                    Reply.bulk("slots"), new Reply.Listing(slots), Reply.bulk("nodes"), Reply.listing(member(node))));
+            shards.add(Reply.map(
+                    Reply.bulk("slots"), new Reply.Array(slots), Reply.bulk("nodes"), Reply.array(member(node))));
         }
-        call.answer(new Reply.Listing(shards));
+        call.answer(new Reply.Array(shards));
     }
 
     private static Reply member(ClusterNode node) {
-        return Reply.pairs(
+        return Reply.map(
                 Reply.bulk("id"), Reply.bulk(node.shownId()),
                 Reply.bulk("port"), Reply.number(node.port()),
                 Reply.bulk("ip"), Reply.bulk(node.host()),
@@ -94,13 +94,13 @@ final class ClusterCommands {
     /// without a quorum.
     void info(Call call) {
         ShownCluster shown = cluster.current();
-        int without = shown.slotsWithoutMajority();
+        int failedSlots = shown.slotsWithoutMajority();
         long epoch = shown.snapshot().configEpoch();
         call.answer(new Reply.Verbatim("cluster_enabled:1\r\ncluster_state:ok\r\ncluster_slots_assigned:"
                 + SlotHash.SLOTS
-                + "\r\ncluster_slots_ok:" + (SlotHash.SLOTS - without)
+                + "\r\ncluster_slots_ok:" + (SlotHash.SLOTS - failedSlots)
                 + "\r\ncluster_slots_pfail:0\r\ncluster_slots_fail:"
-                + without + "\r\ncluster_known_nodes:"
+                + failedSlots + "\r\ncluster_known_nodes:"
                 + shown.snapshot().nodes().size() + "\r\ncluster_size:"
                 + shown.mastersWithSlots() + "\r\ncluster_current_epoch:" + epoch + "\r\ncluster_my_epoch:" + epoch
                 + "\r\n"));
@@ -118,7 +118,7 @@ final class ClusterCommands {
         call.answer(Replies.OK);
     }
 
-    void nothing(Call call) {
+    void emptyList(Call call) {
         call.answer(Replies.EMPTY);
     }
 

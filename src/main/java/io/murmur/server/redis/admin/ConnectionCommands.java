@@ -11,7 +11,7 @@ import io.murmur.server.redis.command.Call;
 final class ConnectionCommands {
 
     private static final Reply PONG = new Reply.Simple("PONG");
-    private static final Reply NOT_IN_CLUSTERS = Reply.error(
+    private static final Reply SELECT_IN_CLUSTER_MODE = Reply.error(
             "SELECT is not allowed in cluster mode: this port has only database 0, as in Redis Cluster");
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
 
@@ -26,7 +26,7 @@ final class ConnectionCommands {
         if (request.size() > 2) {
             call.answer(Reply.error("wrong number of arguments for 'ping' command"));
         } else if (call.session().isInSubscriberMode()) {
-            call.answer(Reply.listing(
+            call.answer(Reply.array(
                     Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.at(1)) : Reply.bulk("")));
         } else {
             call.answer(request.size() == 2 ? Reply.bulk(request.at(1)) : PONG);
@@ -47,7 +47,7 @@ final class ConnectionCommands {
             call.session().select((int) database);
             call.answer(Replies.OK);
         } else if (server.cluster().mode() == ServerMode.CLUSTER) {
-            call.answer(NOT_IN_CLUSTERS);
+            call.answer(SELECT_IN_CLUSTER_MODE);
         } else if (database < 0 || database >= Key.DATABASES) {
             call.answer(NO_SUCH_DATABASE);
         } else {

@@ -23,7 +23,7 @@ final class InfoCommand {
 
     private static final List<String> EVERYTHING = List.of("all", "everything");
     /// The long sections that `INFO` omits by default, as in Redis.
-    private static final List<String> ON_REQUEST = List.of("Commandstats", "Latencystats");
+    private static final List<String> NON_DEFAULT_SECTIONS = List.of("Commandstats", "Latencystats");
     /// The `Persistence` section, which is constant. A node accepts clients only after it has loaded its data. It
     /// logs every write, and it never saves or rewrites a file in a child process.
     private static final String PERSISTENCE = """
@@ -52,36 +52,36 @@ final class InfoCommand {
             wanted.add(request.text(i).toLowerCase(Locale.ROOT));
         }
         StringBuilder text = new StringBuilder();
-        section(text, wanted, "Server", () -> serverLines(call.session()));
-        section(text, wanted, "Clients", this::clientLines);
-        section(text, wanted, "Memory", this::memoryLines);
-        section(text, wanted, "Persistence", () -> PERSISTENCE);
-        section(text, wanted, "Stats", () -> StatsSection.lines(server));
-        section(text, wanted, "Replication", () -> "role:master\r\nconnected_slaves:0\r\n");
-        section(text, wanted, "CPU", ProcessUsage::processorLines);
-        section(text, wanted, "Commandstats", server.statistics().byCommand()::callLines);
-        section(text, wanted, "Errorstats", server.statistics().byError()::lines);
-        section(text, wanted, "Latencystats", server.statistics().byCommand()::latencyLines);
-        section(text, wanted, "Cluster", this::clusterLines);
+        appendSection(text, wanted, "Server", () -> serverLines(call.session()));
+        appendSection(text, wanted, "Clients", this::clientLines);
+        appendSection(text, wanted, "Memory", this::memoryLines);
+        appendSection(text, wanted, "Persistence", () -> PERSISTENCE);
+        appendSection(text, wanted, "Stats", () -> StatsSection.lines(server));
+        appendSection(text, wanted, "Replication", () -> "role:master\r\nconnected_slaves:0\r\n");
+        appendSection(text, wanted, "CPU", ProcessUsage::cpuLines);
+        appendSection(text, wanted, "Commandstats", server.statistics().byCommand()::callLines);
+        appendSection(text, wanted, "Errorstats", server.statistics().byError()::lines);
+        appendSection(text, wanted, "Latencystats", server.statistics().byCommand()::latencyLines);
+        appendSection(text, wanted, "Cluster", this::clusterLines);
         if (!isWanted(wanted, KEYSPACE)) {
             call.answer(new Reply.Verbatim(text.toString()));
             return;
         }
         keyspace.accept(call, lines -> {
             if (lines != null) {
-                section(text, wanted, KEYSPACE, () -> lines);
+                appendSection(text, wanted, KEYSPACE, () -> lines);
             }
             call.answer(new Reply.Verbatim(text.toString()));
         });
     }
 
     private static boolean isWanted(List<String> wanted, String name) {
-        return ((wanted.isEmpty() || wanted.contains("default")) && !ON_REQUEST.contains(name))
+        return ((wanted.isEmpty() || wanted.contains("default")) && !NON_DEFAULT_SECTIONS.contains(name))
                 || wanted.contains(name.toLowerCase(Locale.ROOT))
                 || wanted.stream().anyMatch(EVERYTHING::contains);
     }
 
-    private static void section(StringBuilder text, List<String> wanted, String name, Supplier<String> lines) {
+    private static void appendSection(StringBuilder text, List<String> wanted, String name, Supplier<String> lines) {
         if (isWanted(wanted, name)) {
             text.append(text.isEmpty() ? "" : "\r\n");
             text.append("# ").append(name).append("\r\n").append(lines.get());

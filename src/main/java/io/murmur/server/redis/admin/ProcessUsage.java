@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// the memory of the database and everything else. On a system without `/proc`, the methods return empty strings.
 final class ProcessUsage {
 
-    private static final Path KERNEL = Path.of("/proc");
+    private static final Path PROC = Path.of("/proc");
     /// The unit of CPU times in `/proc`. It does not depend on the kernel's timer frequency.
     private static final double TICKS_PER_SECOND = 100;
     /// The index of the user CPU time among the fields of `/proc/self/stat`. Counting starts after the program name,
@@ -37,11 +37,11 @@ final class ProcessUsage {
             return "";
         }
         long bytes = 1024 * Long.parseLong(size.group(1));
-        return field + ":" + bytes + "\r\n" + field + "_human:" + human(bytes) + "\r\n";
+        return field + ":" + bytes + "\r\n" + field + "_human:" + humanReadable(bytes) + "\r\n";
     }
 
     /// Returns the lines for `INFO cpu`.
-    static String processorLines() {
+    static String cpuLines() {
         String line = read("self/stat");
         String[] words = line.substring(line.lastIndexOf(')') + 1).split(" ", -1);
         return words.length <= USER_TICKS_AT + 1
@@ -55,7 +55,7 @@ final class ProcessUsage {
     }
 
     /// Formats a size as Redis does, for example `1.50M`.
-    private static String human(long bytes) {
+    private static String humanReadable(long bytes) {
         double number = bytes;
         int unit = 0;
         while (number >= 1024 && unit < 4) {
@@ -67,7 +67,7 @@ final class ProcessUsage {
 
     private static String read(String name) {
         try {
-            return Files.readString(KERNEL.resolve(name), StandardCharsets.ISO_8859_1);
+            return Files.readString(PROC.resolve(name), StandardCharsets.ISO_8859_1);
         } catch (IOException _) {
             return "";
         }

@@ -60,7 +60,7 @@ final class ServerCommands {
                 }
             });
         }
-        call.answer(new Reply.Pairs(pairs));
+        call.answer(new Reply.Map(pairs));
     }
 
     void configSet(Call call) {
@@ -82,15 +82,15 @@ final class ServerCommands {
     private static EventClasses eventClasses(String letters) {
         try {
             return EventClasses.parse(letters);
-        } catch (MalformedBytes fault) {
+        } catch (MalformedBytes cause) {
             throw new CommandError(
-                    "CONFIG SET failed (possibly related to argument '" + EVENTS + "') - " + fault.getMessage());
+                    "CONFIG SET failed (possibly related to argument '" + EVENTS + "') - " + cause.getMessage());
         }
     }
 
     void time(Call call) {
         var now = server.wallClock().instant();
-        call.answer(Reply.listing(
+        call.answer(Reply.array(
                 Reply.bulk(Long.toString(now.getEpochSecond())), Reply.bulk(Integer.toString(now.getNano() / 1000))));
     }
 

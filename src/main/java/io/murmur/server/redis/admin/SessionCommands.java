@@ -27,7 +27,7 @@ final class SessionCommands {
     }
 
     /// Registers the handlers of these commands in `registry`.
-    void writeInto(CommandRegistry registry) {
+    void registerIn(CommandRegistry registry) {
         registry.serveAfterEarlier("KV.SESSION BEGIN", this::begin)
                 .serveAfterEarlier("KV.SESSION TOKEN", this::token)
                 .serveAfterEarlier("KV.SESSION END", SessionCommands::end);
@@ -41,7 +41,7 @@ final class SessionCommands {
         }
         ClusterSnapshot snapshot = cluster.current().snapshot();
         call.session()
-                .follow(
+                .setCausalSession(
                         request.size() > TOKEN_AT
                                 ? SessionToken.decode(snapshot.clusterId(), snapshot.partitions(), request.at(TOKEN_AT))
                                 : new CausalSession(snapshot.partitions()));
@@ -58,7 +58,7 @@ final class SessionCommands {
     }
 
     private static void end(Call call) {
-        call.session().follow(null);
+        call.session().setCausalSession(null);
         call.answer(Replies.OK);
     }
 }

@@ -23,9 +23,9 @@ final class StatsSection {
         section.addTraffic(server.statistics());
         section.add("total_net_repl_input_bytes", server.node().peerBytesIn().getAsLong());
         section.add("total_net_repl_output_bytes", server.node().peerBytesOut().getAsLong());
-        section.addRefusals(server.audit());
+        section.addAccessDenials(server.audit());
         section.addKeys(server.node().keys());
-        section.addMessages(server.broker());
+        section.addPubSub(server.broker());
         section.addTracking(server.tracking().figures());
         return section.lines.toString();
     }
@@ -40,11 +40,11 @@ final class StatsSection {
         add("instantaneous_output_kbps", kibibytes(server.bytesOutPerSecond()));
         add("rejected_connections", server.rejected().sum());
         add("total_error_replies", server.errors().sum());
-        add("client_output_buffer_limit_disconnections", server.cut().sum());
-        add("protocol_error_disconnections", server.garbage().sum());
+        add("client_output_buffer_limit_disconnections", server.evicted().sum());
+        add("protocol_error_disconnections", server.protocolErrors().sum());
     }
 
-    private void addRefusals(Audit audit) {
+    private void addAccessDenials(Audit audit) {
         add("acl_access_denied_auth", audit.count(Audit.Reason.PASSWORD));
         add("acl_access_denied_cmd", audit.count(Audit.Reason.COMMAND));
         add("acl_access_denied_key", audit.count(Audit.Reason.KEY));
@@ -59,7 +59,7 @@ final class StatsSection {
         add("evicted_keys", 0);
     }
 
-    private void addMessages(Broker broker) {
+    private void addPubSub(Broker broker) {
         BrokerStatistics messages = broker.statistics();
         add("pubsub_channels", broker.topicsHere(Topic.Kind.CHANNEL));
         add("pubsub_patterns", broker.topicsHere(Topic.Kind.PATTERN));

@@ -38,7 +38,7 @@ final class TopologyCommand {
                 .filter(index -> members.get(index).node().self())
                 .findFirst()
                 .orElseThrow();
-        return Reply.pairs(
+        return Reply.map(
                 Reply.bulk("cluster"), Reply.bulk(topology.clusterId()),
                 Reply.bulk("epoch"), Reply.number(topology.epoch()),
                 Reply.bulk("self"), Reply.number(self),
@@ -51,7 +51,7 @@ final class TopologyCommand {
 
     private static Reply member(Topology.Member member) {
         ClusterNode node = member.node();
-        return Reply.pairs(
+        return Reply.map(
                 Reply.bulk("name"), Reply.bulk(node.name()),
                 Reply.bulk("host"), Reply.bulk(node.host()),
                 Reply.bulk("port"), Reply.number(member.plainPort()),
@@ -61,12 +61,12 @@ final class TopologyCommand {
     }
 
     private Reply replicas(List<NodeId> nodes) {
-        return new Reply.Listing(indexesOf(nodes).mapToObj(Reply::number).toList());
+        return new Reply.Array(indexesOf(nodes).mapToObj(Reply::number).toList());
     }
 
     private Reply namespace(Topology.Groups groups) {
         Namespace namespace = groups.namespace();
-        return Reply.pairs(
+        return Reply.map(
                 Reply.bulk("name"), Reply.bulk(namespace.name()),
                 Reply.bulk("protocol"), Reply.bulk(namespace.protocol().word()),
                 Reply.bulk("together"), flag(namespace.together()),
@@ -90,7 +90,7 @@ final class TopologyCommand {
     }
 
     private static <T> Reply listOf(List<T> elements, Function<T, Reply> reply) {
-        return new Reply.Listing(elements.stream().map(reply).toList());
+        return new Reply.Array(elements.stream().map(reply).toList());
     }
 
     private static Reply flag(boolean isSet) {

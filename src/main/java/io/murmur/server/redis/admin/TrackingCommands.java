@@ -27,16 +27,17 @@ import org.jspecify.annotations.Nullable;
 /// `CLIENT GETREDIR`. They use the error messages of Redis.
 public final class TrackingCommands {
 
-    /// The maximum memory for the prefixes of one connection. Each prefix counts as its length plus [#PREFIX_WEIGHT].
+    /// The maximum memory for the prefixes of one connection. Each prefix counts as its length plus
+    /// [#PREFIX_OVERHEAD_BYTES].
     private static final int PREFIX_BYTES_MAX = 64 << 10;
 
-    private static final int PREFIX_WEIGHT = 200;
+    private static final int PREFIX_OVERHEAD_BYTES = 200;
 
     private static final String SWITCH_OFF_FIRST =
             " before disabling tracking for this client, and then re-enabling it with a different mode.";
 
     /// The parsed arguments of `CLIENT TRACKING`. They may still contradict each other.
-    private static final class Asked {
+    private static final class ParsedArguments {
         private final Set<Mode> modes = EnumSet.noneOf(Mode.class);
         private final List<Value> prefixes = new ArrayList<>();
         private boolean skipsOwnWrites;
@@ -52,7 +53,7 @@ public final class TrackingCommands {
     }
 
     /// Registers the handlers of these commands in `registry`.
-    public void writeInto(CommandRegistry registry) {
+    public void registerIn(CommandRegistry registry) {
         registry.serveAfterEarlier("CLIENT TRACKING", this::tracking)
                 .serve("CLIENT CACHING", TrackingCommands::caching)
                 .serve("CLIENT TRACKINGINFO", TrackingCommands::info)
@@ -63,12 +64,12 @@ public final class TrackingCommands {
 
     private void tracking(Call call) {
         Session session = call.session();
-        Asked asked = parse(call.request());
+        ParsedArguments parsed = parse(call.request());
         if (call.request().is(2, "ON")) {
             Reader reader = session.reader();
-            TrackingOptions options = optionsOf(asked, reader == null ? null : reader.options());
+            TrackingOptions options = optionsOf(parsed, reader == null ? null : reader.options());
             call.await(tracking.prepare(), _ -> {
-                session.track(tracking, options, asked.target == null ? session : asked.target);
+                session.track(tracking, options, parsed.target == null ? session : parsed.target);
                 call.answer(Replies.OK);
             });
         } else if (call.request().is(2, "OFF")) {
@@ -79,72 +80,72 @@ public final class TrackingCommands {
         }
     }
 
-    private Asked parse(Request request) {
-        Asked asked = new Asked();
+    private ParsedArguments parse(Request request) {
+        ParsedArguments parsed = new ParsedArguments();
         int at = 3;
         while (at < request.size()) {
             int option = at++;
             if (request.is(option, "REDIRECT") && at < request.size()) {
-                require(asked.target == null, "A client can only redirect to a single other client");
-                asked.target = sessions.find(request.number(at++));
-                require(asked.target != null, "The client ID you want redirect to does not exist");
+                require(parsed.target == null, "A client can only redirect to a single other client");
+                parsed.target = sessions.find(request.number(at++));
+                require(parsed.target != null, "The client ID you want redirect to does not exist");
             } else if (request.is(option, "PREFIX") && at < request.size()) {
-                asked.prefixes.add(Value.ofOwned(request.at(at++)));
+                parsed.prefixes.add(Value.ofOwned(request.at(at++)));
             } else if (request.is(option, "NOLOOP")) {
-                asked.skipsOwnWrites = true;
+                parsed.skipsOwnWrites = true;
             } else {
-                asked.modes.add(Stream.of(Mode.BCAST, Mode.OPTIN, Mode.OPTOUT)
+                parsed.modes.add(Stream.of(Mode.BCAST, Mode.OPTIN, Mode.OPTOUT)
                         .filter(mode -> request.is(option, mode.name()))
                         .findFirst()
                         .orElseThrow(Arguments::syntaxError));
             }
         }
-        return asked;
+        return parsed;
     }
 
     /// Validates the arguments and converts them to tracking options.
     ///
     /// @param before the current options of the connection, or null if tracking is off
-    private static TrackingOptions optionsOf(Asked asked, @Nullable TrackingOptions before) {
-        boolean isBroadcast = asked.modes.contains(Mode.BCAST);
-        require(isBroadcast || asked.prefixes.isEmpty(), "PREFIX option requires BCAST mode to be enabled");
+    private static TrackingOptions optionsOf(ParsedArguments parsed, @Nullable TrackingOptions before) {
+        boolean isBroadcast = parsed.modes.contains(Mode.BCAST);
+        require(isBroadcast || parsed.prefixes.isEmpty(), "PREFIX option requires BCAST mode to be enabled");
         require(
                 before == null || (before.mode() == Mode.BCAST) == isBroadcast,
                 "You can't switch BCAST mode on/off" + SWITCH_OFF_FIRST);
         require(
-                asked.modes.size() <= 1,
+                parsed.modes.size() <= 1,
                 isBroadcast
                         ? "OPTIN and OPTOUT are not compatible with BCAST"
                         : "You can't specify both OPTIN mode and OPTOUT mode");
-        Mode mode = asked.modes.stream().findFirst().orElse(Mode.DEFAULT);
+        Mode mode = parsed.modes.stream().findFirst().orElse(Mode.DEFAULT);
         require(
                 before == null || before.mode() == mode || before.mode() == Mode.DEFAULT || mode == Mode.DEFAULT,
                 "You can't switch OPTIN/OPTOUT mode" + SWITCH_OFF_FIRST);
         List<Value> prefixes =
-                isBroadcast ? joined(before == null ? List.of() : before.prefixes(), asked.prefixes) : List.of();
-        return new TrackingOptions(mode, asked.target == null ? 0 : asked.target.id(), asked.skipsOwnWrites, prefixes);
+                isBroadcast ? mergePrefixes(before == null ? List.of() : before.prefixes(), parsed.prefixes) : List.of();
+        return new TrackingOptions(mode, parsed.target == null ? 0 : parsed.target.id(), parsed.skipsOwnWrites, prefixes);
     }
 
     /// Returns the existing and the added prefixes together, after checking their size and that none overlap. If no
     /// prefix is added, the empty prefix is added, which matches every key.
-    private static List<Value> joined(List<Value> existing, List<Value> added) {
+    private static List<Value> mergePrefixes(List<Value> existing, List<Value> added) {
         Set<Value> all = new TreeSet<>(existing);
         all.addAll(added.isEmpty() ? List.of(Value.EMPTY) : added);
         long bytes = Stream.concat(existing.stream(), added.stream())
-                .mapToLong(prefix -> PREFIX_WEIGHT + prefix.length())
+                .mapToLong(prefix -> PREFIX_OVERHEAD_BYTES + prefix.length())
                 .sum();
         require(
                 bytes <= PREFIX_BYTES_MAX,
                 "the prefixes of a connection are limited to " + PREFIX_BYTES_MAX
-                + " bytes; each prefix counts as its length plus " + PREFIX_WEIGHT);
+                + " bytes; each prefix counts as its length plus " + PREFIX_OVERHEAD_BYTES);
         for (int i = 0; i < added.size(); i++) {
-            requireApart(added.get(i), existing, "an existing");
-            requireApart(added.get(i), added.subList(i + 1, added.size()), "another provided");
+            requireNoOverlap(added.get(i), existing, "an existing");
+            requireNoOverlap(added.get(i), added.subList(i + 1, added.size()), "another provided");
         }
         return List.copyOf(all);
     }
 
-    private static void requireApart(Value prefix, List<Value> others, String kind) {
+    private static void requireNoOverlap(Value prefix, List<Value> others, String kind) {
         for (Value other : others) {
             if (TrackingOptions.startsWith(prefix, other) || TrackingOptions.startsWith(other, prefix)) {
                 throw new CommandError("Prefix '" + prefix + "' overlaps with " + kind + " prefix '" + other
@@ -176,13 +177,13 @@ public final class TrackingCommands {
         Reader reader = session.reader();
         List<String> flags = reader == null ? List.of("off") : flagsOf(reader, session.isCachingMarked());
         List<Value> prefixes = reader == null ? List.of() : reader.options().prefixes();
-        call.answer(Reply.pairs(
+        call.answer(Reply.map(
                 Reply.bulk("flags"),
-                new Reply.Unordered(flags.stream().map(Reply::bulk).toList()),
+                new Reply.Set(flags.stream().map(Reply::bulk).toList()),
                 Reply.bulk("redirect"),
                 Reply.number(session.redirect()),
                 Reply.bulk("prefixes"),
-                new Reply.Listing(prefixes.stream()
+                new Reply.Array(prefixes.stream()
                         .map(prefix -> Reply.bulk(prefix.bytes()))
                         .toList())));
     }
@@ -205,8 +206,8 @@ public final class TrackingCommands {
         return flags;
     }
 
-    private static void require(boolean holds, String error) {
-        if (!holds) {
+    private static void require(boolean condition, String error) {
+        if (!condition) {
             throw new CommandError(error);
         }
     }

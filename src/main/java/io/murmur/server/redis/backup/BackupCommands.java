@@ -20,7 +20,7 @@ import io.murmur.server.redis.cluster.Topology;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.shard.GroupPlan;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ public final class BackupCommands {
     private static final Reply NEEDS_ALL_KEYS =
             new Reply.Failure("NOPERM", "a backup reads all keys, so its user needs the rule allkeys");
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
     private final ServerFacts server;
     private final @Nullable GroupQueries queries;
     private final Runnable backedUp;
@@ -44,8 +44,8 @@ public final class BackupCommands {
     /// @param queries null if the node runs no Raft or Paxos groups
     /// @param backedUp called when a client reports that a backup is complete
     public BackupCommands(
-            DataSupplies supplies, ServerFacts server, @Nullable GroupQueries queries, Runnable backedUp) {
-        this.supplies = supplies;
+            DataDependencies dependencies, ServerFacts server, @Nullable GroupQueries queries, Runnable backedUp) {
+        this.dependencies = dependencies;
         this.server = server;
         this.queries = queries;
         this.backedUp = backedUp;
@@ -53,23 +53,23 @@ public final class BackupCommands {
 
     /// Registers the handlers of the subcommands.
     public void writeInto(CommandRegistry registry) {
-        registry.serve("KV.BACKUP LAYOUT", guarded(this::layout))
-                .serve("KV.BACKUP CUT", guarded(this::cut))
-                .serveAfterEarlier("KV.BACKUP KEYS", guarded(this::keys))
-                .serve("KV.BACKUP FENCES", guarded(this::fences))
-                .serve("KV.BACKUP TOKEN", guarded(this::token))
-                .serve("KV.BACKUP RAISE", guarded(this::raise))
-                .serve("KV.BACKUP SCRIPTS", guarded(this::scripts))
-                .serve("KV.BACKUP DONE", guarded(call -> {
+        registry.serve("KV.BACKUP LAYOUT", requireAllKeys(this::layout))
+                .serve("KV.BACKUP CUT", requireAllKeys(this::cut))
+                .serveAfterEarlier("KV.BACKUP KEYS", requireAllKeys(this::keys))
+                .serve("KV.BACKUP FENCES", requireAllKeys(this::fences))
+                .serve("KV.BACKUP TOKEN", requireAllKeys(this::token))
+                .serve("KV.BACKUP RAISE", requireAllKeys(this::raise))
+                .serve("KV.BACKUP SCRIPTS", requireAllKeys(this::scripts))
+                .serve("KV.BACKUP DONE", requireAllKeys(call -> {
                     backedUp.run();
                     call.answer(Replies.OK);
                 }));
     }
 
     /// Wraps a handler so that only users with access to all keys can execute it.
-    private static CommandHandler guarded(CommandHandler handler) {
+    private static CommandHandler requireAllKeys(CommandHandler handler) {
         return call -> {
-            User user = call.session().checked();
+            User user = call.session().restrictedUser();
             if (user == null || user.mayUseAllKeys()) {
                 handler.handle(call);
             } else {
@@ -88,15 +88,15 @@ public final class BackupCommands {
     private void layout(Call call) {
         Topology topology = server.topology().topology();
         int replicas = topology.replicas().stream().mapToInt(List::size).max().orElse(1);
-        call.answer(Reply.listing(
+        call.answer(Reply.array(
                 Reply.bulk(topology.clusterId()),
                 Reply.number(topology.replicas().size()),
                 Reply.number(replicas),
-                new Reply.Listing(supplies.namespaces().current().all().stream()
-                        .map(namespace -> Reply.listing(
+                new Reply.Array(dependencies.namespaces().current().all().stream()
+                        .map(namespace -> Reply.array(
                                 Reply.bulk(namespace.name()),
                                 Reply.texts(settingsOf(namespace)),
-                                new Reply.Listing(groupsOf(namespace).stream()
+                                new Reply.Array(groupsOf(namespace).stream()
                                         .map(group -> Reply.number(group.number()))
                                         .toList())))
                         .toList()),
@@ -172,7 +172,7 @@ public final class BackupCommands {
         }
         call.await(
                 GroupQueries.all(groups.stream()
-                        .map(group -> queries().ask(group, 0, step))
+                        .map(group -> queries().send(group, 0, step))
                         .toList()),
                 call::answer);
     }
@@ -183,7 +183,7 @@ public final class BackupCommands {
     private void keys(Call call) {
         Request request = call.request();
         String name = request.text(2);
-        Namespace namespace = supplies.namespaces().current().all().stream()
+        Namespace namespace = dependencies.namespaces().current().all().stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new CommandError("there is no such namespace"));
@@ -200,7 +200,7 @@ public final class BackupCommands {
         List<List<NodeId>> replicas = server.cluster().current().snapshot().replicas();
         int partition = call.request().number(3, 0, replicas.size() - 1);
         int readQuorum = replicas.get(partition).size() - call.request().number(5, 0, Byte.MAX_VALUE);
-        return new LeaderlessKeys(call, supplies, namespace, partition, Math.max(1, readQuorum));
+        return new LeaderlessKeys(call, dependencies, namespace, partition, Math.max(1, readQuorum));
     }
 
     /// Handles `FENCES group [key]`, which lists the fences of a Paxos group. See [FenceListing#COMMAND].
@@ -210,7 +210,7 @@ public final class BackupCommands {
             throw new CommandError("a raft namespace must be read with KV.BACKUP CUT");
         }
         byte[] name = Value.of(FenceListing.COMMAND).bytes();
-        askAboutTokens(call, request.size() > 3 ? Request.ofBytes(name, request.at(3)) : Request.ofBytes(name));
+        sendTokenCommand(call, request.size() > 3 ? Request.ofBytes(name, request.at(3)) : Request.ofBytes(name));
     }
 
     /// Handles `TOKEN group`, which returns the last fencing token of a Raft group.
@@ -218,7 +218,7 @@ public final class BackupCommands {
         if (isPaxos(call)) {
             throw new CommandError("the tokens of a paxos namespace are read with its fences");
         }
-        askAboutTokens(call, Request.of(LockCommands.RAISE_TOKEN, "0"));
+        sendTokenCommand(call, Request.of(LockCommands.RAISE_TOKEN, "0"));
     }
 
     /// Handles `RAISE group token`, which raises the last fencing token of a group to at least `token`.
@@ -227,7 +227,7 @@ public final class BackupCommands {
         if (token < 1 || token > LockCommands.TOKEN_MAX) {
             throw new CommandError("a fencing token is an integer from 1 to " + LockCommands.TOKEN_MAX);
         }
-        askAboutTokens(call, Request.of(LockCommands.RAISE_TOKEN, Long.toString(token)));
+        sendTokenCommand(call, Request.of(LockCommands.RAISE_TOKEN, Long.toString(token)));
     }
 
     private boolean isPaxos(Call call) {
@@ -236,13 +236,13 @@ public final class BackupCommands {
 
     /// Sends a command about fencing tokens to the group that the request names. A member that runs an older release
     /// replies with `NOTSUPPORTED`.
-    private void askAboutTokens(Call call, Request command) {
-        call.await(queries().ask(group(call.request().text(2)), 0, new GroupOperation.Command(command)), call::answer);
+    private void sendTokenCommand(Call call, Request command) {
+        call.await(queries().send(group(call.request().text(2)), 0, new GroupOperation.Command(command)), call::answer);
     }
 
     /// Handles `SCRIPTS group`, which lists the source code of the scripts that were loaded with `SCRIPT LOAD`.
     private void scripts(Call call) {
         var command = new GroupOperation.Command(Request.of(ListingCommands.LOADED_SCRIPTS));
-        call.await(queries().ask(group(call.request().text(2)), 0, command), call::answer);
+        call.await(queries().send(group(call.request().text(2)), 0, command), call::answer);
     }
 }

@@ -37,7 +37,7 @@ public final class GroupQueries {
 
     /// Sends an operation to a group. The result completes with the reply, or with an error after which the client
     /// may retry.
-    CompletableFuture<Reply> ask(GroupId group, int database, GroupOperation operation) {
+    CompletableFuture<Reply> send(GroupId group, int database, GroupOperation operation) {
         CompletableFuture<Reply> answer = new CompletableFuture<>();
         var request = new GroupRequest(0, connections.incrementAndGet(), database, operation);
         commands.submit(group, request, timeoutMillis, new ClientCommands.Receiver() {
@@ -69,7 +69,7 @@ public final class GroupQueries {
                     return replies.stream()
                             .filter(Reply.Failure.class::isInstance)
                             .findFirst()
-                            .orElseGet(() -> new Reply.Listing(replies));
+                            .orElseGet(() -> new Reply.Array(replies));
                 });
     }
 }

@@ -47,11 +47,11 @@ final class KeyPage {
     }
 
     static Reply replyOf(DumpedKey dumped) {
-        return Reply.listing(
+        return Reply.array(
                 Reply.bulk(dumped.key().bytes()),
                 Reply.number(dumped.expiresAt()),
                 Reply.bulk(dumped.payload().bytes()),
-                new Reply.Listing(dumped.siblings().stream()
+                new Reply.Array(dumped.siblings().stream()
                         .map(sibling -> Reply.bulk(sibling.bytes()))
                         .toList()));
     }
@@ -72,9 +72,9 @@ final class KeyPage {
     }
 
     private void read(List<Key> keys, Reply next) {
-        if (keys.isEmpty() || bytes >= PAGE_BYTES || !call.renew()) {
+        if (keys.isEmpty() || bytes >= PAGE_BYTES || !call.renewTimeout()) {
             Reply from = keys.isEmpty() ? next : Reply.number(keys.getFirst().hash());
-            call.answer(Reply.listing(from, new Reply.Listing(found)));
+            call.answer(Reply.array(from, new Reply.Array(found)));
             return;
         }
         // The next page starts at a hash, so keys with the same hash must be in the same page.
@@ -88,8 +88,8 @@ final class KeyPage {
                 GroupQueries.all(
                         keys.subList(0, count).stream().map(source::read).toList()),
                 reply -> {
-                    if (reply instanceof Reply.Listing(var read)) {
-                        read.stream().filter(Reply.Listing.class::isInstance).forEach(found::add);
+                    if (reply instanceof Reply.Array(var read)) {
+                        read.stream().filter(Reply.Array.class::isInstance).forEach(found::add);
                         bytes += Replies.weightOf(reply);
                         call.keepOnly(bytes);
                         read(rest, next);

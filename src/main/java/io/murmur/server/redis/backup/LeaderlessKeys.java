@@ -8,7 +8,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.copy.DumpedKeys;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.data.FailureReplies;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /// Lists and reads the keys of one partition of an `active` or `passive` namespace, for a backup.
 ///
 /// @param readQuorum the number of replicas whose data is merged
-record LeaderlessKeys(Call call, DataSupplies supplies, String namespace, int partition, int readQuorum)
+record LeaderlessKeys(Call call, DataDependencies dependencies, String namespace, int partition, int readQuorum)
         implements KeyPage.Source {
 
     @Override
@@ -26,7 +26,7 @@ record LeaderlessKeys(Call call, DataSupplies supplies, String namespace, int pa
 
     @Override
     public boolean wants(Key key) {
-        return supplies.namespaces().of(key).name().equals(namespace);
+        return dependencies.namespaces().of(key).name().equals(namespace);
     }
 
     @Override
@@ -34,7 +34,7 @@ record LeaderlessKeys(Call call, DataSupplies supplies, String namespace, int pa
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         call.submit(new ClientOperation.Get(key, readQuorum), outcome -> {
             if (outcome instanceof Outcome.Read(var object)) {
-                DumpedKey dumped = DumpedKeys.of(key, object, supplies);
+                DumpedKey dumped = DumpedKeys.of(key, object, dependencies);
                 reply.complete(dumped == null ? Replies.NULL : KeyPage.replyOf(dumped));
             } else {
                 reply.complete(FailureReplies.of(outcome));

@@ -24,10 +24,10 @@ record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyP
     @Override
     public void list(int database, long fromHash, int limit, Consumer<Outcome> then) {
         call.await(
-                queries.ask(group, 0, new GroupOperation.ListKeys(fromHash, limit, database)),
+                queries.send(group, 0, new GroupOperation.ListKeys(fromHash, limit, database)),
                 reply -> then.accept(
-                        reply instanceof Reply.Listing(var parts)
-                                ? GroupListing.listedIn(parts)
+                        reply instanceof Reply.Array(var parts)
+                                ? GroupListing.parsePage(parts)
                                 : new Outcome.Failed(Failure.TRY_AGAIN)));
     }
 
@@ -44,12 +44,12 @@ record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyP
                 Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
                 Request.ofBytes(Value.of(KeyCommands.EXACT_DUMP).bytes(), key.name()),
                 Lookups.UNCOUNTED);
-        return queries.ask(group, key.database(), new GroupOperation.Transaction(commands, List.of()))
-                .thenApply(reply -> reply instanceof Reply.Listing(var parts) ? dumped(key, parts) : reply);
+        return queries.send(group, key.database(), new GroupOperation.Transaction(commands, List.of()))
+                .thenApply(reply -> reply instanceof Reply.Array(var parts) ? dumped(key, parts) : reply);
     }
 
     private static Reply dumped(Key key, List<Reply> parts) {
-        return parts.get(1) instanceof Reply.Bulk payload && parts.get(0) instanceof Reply.Whole(var expiresAt)
+        return parts.get(1) instanceof Reply.Bulk payload && parts.get(0) instanceof Reply.Int(var expiresAt)
                 ? KeyPage.replyOf(
                         new DumpedKey(key, expiresAt < 0 ? DumpedKey.NEVER : expiresAt, Value.ofOwned(payload.bytes())))
                 : parts.stream()

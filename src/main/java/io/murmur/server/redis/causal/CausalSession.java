@@ -28,20 +28,20 @@ public final class CausalSession {
     }
 
     /// Records the events that the client sees in the outcome of an operation.
-    public void note(ClientOperation operation, Outcome outcome) {
+    public void observe(ClientOperation operation, Outcome outcome) {
         if (operation instanceof ClientOperation.OfKey ofKey) {
-            VersionVector shown = switch (outcome) {
+            VersionVector observed = switch (outcome) {
                 case Outcome.Read(var object) -> object.context();
                 case Outcome.Written written -> written.past().context();
                 case Outcome.Described _, Outcome.Listed _, Outcome.Counted _, Outcome.Failed _ -> VersionVector.EMPTY;
             };
-            note(partitions.of(ofKey.key()), shown);
+            observe(partitions.of(ofKey.key()), observed);
         }
     }
 
-    void note(int partition, VersionVector shown) {
-        if (!shown.isEmpty()) {
-            seen.merge(partition, shown, VersionVector::merge);
+    void observe(int partition, VersionVector observed) {
+        if (!observed.isEmpty()) {
+            seen.merge(partition, observed, VersionVector::merge);
         }
     }
 

@@ -16,7 +16,7 @@ public final class ConnectionWrites {
 
     private boolean areSynced = true;
 
-    void note(int partition, boolean isSynced) {
+    void recordWrite(int partition, boolean isSynced) {
         areSynced &= isSynced;
         all.set(partition);
         fresh.set(partition);

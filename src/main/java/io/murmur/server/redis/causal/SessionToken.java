@@ -45,7 +45,7 @@ public final class SessionToken {
         int size = in.count(partitions.count());
         for (int i = 0; i < size; i++) {
             int partition = in.count(partitions.count() - 1);
-            session.note(partition, VersionVector.readFrom(in));
+            session.observe(partition, VersionVector.readFrom(in));
         }
         in.expectEnd();
         return session;

@@ -28,11 +28,11 @@ public final class WrittenEvents {
     }
 
     /// Records the event of a successful write, here and in the connection's own record. Ignores all other outcomes.
-    public void note(ConnectionWrites connection, ClientOperation operation, Outcome outcome) {
+    public void recordWrite(ConnectionWrites connection, ClientOperation operation, Outcome outcome) {
         if (outcome instanceof Outcome.Written done && operation instanceof ClientOperation.OfKey ofKey) {
             int partition = partitions.of(ofKey.key());
             written.accumulateAndGet(partition, done.past().context(), VersionVector::merge);
-            connection.note(partition, namespaces.current().of(ofKey.key()).synced());
+            connection.recordWrite(partition, namespaces.current().of(ofKey.key()).synced());
         }
     }
 

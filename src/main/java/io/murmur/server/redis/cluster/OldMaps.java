@@ -33,7 +33,7 @@ final class OldMaps {
 
     private static final int PAST_MAPS_MAX = 64;
     private static final int HOSTS_MAX = 4_096;
-    private static final long SCANS_LAST_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long SCAN_DURATION_MAX_NANOS = TimeUnit.HOURS.toNanos(1);
 
     /// Nodes that start together can reach each other within this time. Changes of the map during startup are
     /// ignored.
@@ -75,13 +75,13 @@ final class OldMaps {
     }
 
     /// Records a new assignment of slots.
-    synchronized void follow(ShownCluster next) {
+    synchronized void update(ShownCluster next) {
         long now = nanos.getAsLong();
         boolean isStarting = openedNanos == null || (!hasSeenAll && now - openedNanos < START_NANOS);
-        if (!isStarting && !next.hasPlacesOf(current)) {
+        if (!isStarting && !next.hasSamePlacementAs(current)) {
             movedNanos = now;
         }
-        if (!isStarting && !next.hasMastersOf(current)) {
+        if (!isStarting && !next.hasSameMastersAs(current)) {
             changedNanos = now;
             remember(current.owners(), current.assigned(), now);
         }
@@ -114,11 +114,11 @@ final class OldMaps {
 
     /// Returns the assignment for a command that lists or deletes keys, extended so that the client misses no key.
     /// Two nodes may then cover the same slot.
-    synchronized ShownCluster toList(MapReader reader) {
+    synchronized ShownCluster forListing(MapReader reader) {
         BitSet missed = missedBy(reader);
         long since = since(reader);
         boolean hasMoved =
-                movedNanos != null && movedNanos - since > 0 && nanos.getAsLong() - movedNanos < SCANS_LAST_NANOS;
+                movedNanos != null && movedNanos - since > 0 && nanos.getAsLong() - movedNanos < SCAN_DURATION_MAX_NANOS;
         if (hasMoved) {
             past.values().stream().filter(map -> map.endedNanos() - since > 0).forEach(map -> missed.or(map.own()));
         }
@@ -126,8 +126,8 @@ final class OldMaps {
     }
 
     /// Returns the assignment for a command that counts keys. A count is wrong if two nodes cover the same slot, so
-    /// this method adds fewer slots than [#toList].
-    synchronized ShownCluster toCount(MapReader reader) {
+    /// this method adds fewer slots than [#forListing].
+    synchronized ShownCluster forCounting(MapReader reader) {
         List<MapReader> ofHost = readers.getOrDefault(reader.host, List.of());
         boolean refreshes = !ofHost.isEmpty() && since(ofHost.getLast()) - changedNanos >= REFRESH_NANOS;
         return refreshes ? current : current.covering(missedBy(reader), false);

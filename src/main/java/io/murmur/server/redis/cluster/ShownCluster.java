@@ -98,12 +98,12 @@ public final class ShownCluster {
         return snapshot.nodes().stream().allMatch(ClusterNode::isUsable);
     }
 
-    boolean hasMastersOf(ShownCluster other) {
+    boolean hasSameMastersAs(ShownCluster other) {
         return idsOf(masters).equals(idsOf(other.masters));
     }
 
     /// Returns whether both assignments have the same members and the same placement of replicas.
-    boolean hasPlacesOf(ShownCluster other) {
+    boolean hasSamePlacementAs(ShownCluster other) {
         return snapshot.replicas().equals(other.snapshot.replicas())
                 && idsOf(snapshot.nodes()).equals(idsOf(other.snapshot.nodes()));
     }
@@ -227,26 +227,26 @@ public final class ShownCluster {
     }
 
     /// Returns whether a scan with this share started on the cluster port of this node.
-    public boolean isOwn(SlotShare asked) {
+    public boolean isOwn(SlotShare scanShare) {
         return mode == ServerMode.CLUSTER
-                && asked.node() == snapshot.nodes().indexOf(self)
-                && asked.without() < snapshot.nodes().size();
+                && scanShare.node() == snapshot.nodes().indexOf(self)
+                && scanShare.without() < snapshot.nodes().size();
     }
 
-    /// Returns whether a scan with the share `asked` lists the keys of `partition`. The share must be [SlotShare#ALL]
-    /// or [belong to this node][#isOwn].
-    public boolean isListed(int partition, SlotShare asked) {
-        return asked.equals(SlotShare.ALL)
-                || leads(asked, snapshot.replicas().get(partition))
+    /// Returns whether a scan with the share `scanShare` lists the keys of `partition`. The share must be
+    /// [SlotShare#ALL] or [belong to this node][#isOwn].
+    public boolean isListed(int partition, SlotShare scanShare) {
+        return scanShare.equals(SlotShare.ALL)
+                || isFirstReplica(scanShare, snapshot.replicas().get(partition))
                 || (!snapshot.former().isEmpty()
-                        && leads(asked, snapshot.former().get(partition)));
+                        && isFirstReplica(scanShare, snapshot.former().get(partition)));
     }
 
     /// Returns whether the node of the share comes first among `replicas`, ignoring the node that was unreachable.
-    private boolean leads(SlotShare asked, List<NodeId> replicas) {
+    private boolean isFirstReplica(SlotShare scanShare, List<NodeId> replicas) {
         List<ClusterNode> nodes = snapshot.nodes();
-        NodeId node = nodes.get(asked.node()).id();
-        NodeId without = nodes.get(asked.without()).id();
+        NodeId node = nodes.get(scanShare.node()).id();
+        NodeId without = nodes.get(scanShare.without()).id();
         for (NodeId replica : replicas) {
             if (replica.equals(node)) {
                 return true;

@@ -22,8 +22,8 @@ public final class ShownClusterCache {
     /// Starts recording every change of the assignment, even if no client asks this node for it. A client may get
     /// that assignment from another node.
     public void open() {
-        view.whenChanged(this::follow);
-        follow(view.current());
+        view.whenChanged(this::update);
+        update(view.current());
         oldMaps.open();
     }
 
@@ -57,16 +57,16 @@ public final class ShownClusterCache {
     public ShownCluster current() {
         ShownCluster shown = last;
         ClusterSnapshot snapshot = view.current();
-        return shown.snapshot() == snapshot ? shown : follow(snapshot);
+        return shown.snapshot() == snapshot ? shown : update(snapshot);
     }
 
     @SuppressWarnings("ReferenceEquality") // As above.
-    private synchronized ShownCluster follow(ClusterSnapshot snapshot) {
+    private synchronized ShownCluster update(ClusterSnapshot snapshot) {
         // Another thread may already have stored a newer snapshot.
         if (last.snapshot() != snapshot
                 && snapshot.configEpoch() >= last.snapshot().configEpoch()) {
             ShownCluster next = new ShownCluster(snapshot, mode);
-            oldMaps.follow(next);
+            oldMaps.update(next);
             last = next;
         }
         return last;
@@ -81,16 +81,16 @@ public final class ShownClusterCache {
 
     /// Returns the assignment for a command that lists or deletes keys. It includes the slots that the client could
     /// miss because its map is outdated.
-    public ShownCluster toList(MapReader reader) {
+    public ShownCluster forListing(MapReader reader) {
         ShownCluster shown = current();
-        return mode == ServerMode.STANDALONE ? shown : oldMaps.toList(reader);
+        return mode == ServerMode.STANDALONE ? shown : oldMaps.forListing(reader);
     }
 
     /// Returns the assignment for a command that counts keys. It includes the slots that the client could miss
     /// because its map is outdated.
-    public ShownCluster toCount(MapReader reader) {
+    public ShownCluster forCounting(MapReader reader) {
         ShownCluster shown = current();
-        return mode == ServerMode.STANDALONE ? shown : oldMaps.toCount(reader);
+        return mode == ServerMode.STANDALONE ? shown : oldMaps.forCounting(reader);
     }
 
     /// Returns a slot range of a node that had no slots in the last map that this connection read. Returns null if

@@ -35,7 +35,7 @@ public record Topology(
         }
 
         /// Returns whether both members have the same host and plain port.
-        public boolean isAt(Member other) {
+        public boolean hasSameAddressAs(Member other) {
             return plainPort == other.plainPort && node.host().equals(other.node.host());
         }
     }

@@ -2,7 +2,7 @@ package io.murmur.server.redis.collection;
 
 import io.murmur.encoding.KeyType;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 
 /// Registers the set and hash commands for leaderless (`active` and `passive`) keys. The `engine` package implements
 /// the same commands for `raft` and `paxos` keys.
@@ -11,13 +11,13 @@ public final class CollectionCommands {
     private final ElementAccess sets;
     private final ElementAccess hashes;
 
-    public CollectionCommands(DataSupplies supplies) {
-        this.sets = new ElementAccess(supplies, KeyType.SET);
-        this.hashes = new ElementAccess(supplies, KeyType.HASH);
+    public CollectionCommands(DataDependencies dependencies) {
+        this.sets = new ElementAccess(dependencies, KeyType.SET);
+        this.hashes = new ElementAccess(dependencies, KeyType.HASH);
     }
 
     /// Registers the handlers of these commands in `registry`.
-    public void writeInto(CommandRegistry registry) {
+    public void registerIn(CommandRegistry registry) {
         var set = new SetCommands(sets);
         registry.serve("SADD", set::add)
                 .serve("SREM", set::remove)
@@ -38,7 +38,7 @@ public final class CollectionCommands {
                 .serve("HINCRBY", hash::increment)
                 .serve("HDEL", hash::remove)
                 .serve("HGET", hash::get)
-                .serve("HMGET", hash::getSome)
+                .serve("HMGET", hash::getMany)
                 .serve("HGETALL", hash::getAll)
                 .serve("HEXISTS", hash::exists)
                 .serve("HLEN", hash::size)

@@ -14,7 +14,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.Arguments;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.data.FailureReplies;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,42 +27,42 @@ import org.jspecify.annotations.Nullable;
 /// that takes the command's key from argument 1 submits one operation and sends the reply.
 ///
 /// @param type the type that the key must have if it exists
-public record ElementAccess(DataSupplies supplies, KeyType type) {
+public record ElementAccess(DataDependencies dependencies, KeyType type) {
 
     /// Converts the elements of a collection to a reply.
     @FunctionalInterface
-    public interface OfElements {
+    public interface ElementsToReply {
 
-        Reply reply(ShownElements shown);
+        Reply reply(VisibleElements visibleElements);
     }
 
-    /// Reads the collection at argument 1 and replies with the result of `answer`. A missing key counts as an empty
+    /// Reads the collection at argument 1 and replies with the result of `toReply`. A missing key counts as an empty
     /// collection.
-    public void read(Call call, OfElements answer) {
+    public void read(Call call, ElementsToReply toReply) {
         Key key = key(call, 1);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            ShownElements shown = shown(key, outcome);
-            call.answer(shown == null ? failureOf(outcome) : answer.reply(shown));
+            VisibleElements visibleElements = visibleElements(key, outcome);
+            call.answer(visibleElements == null ? failureOf(outcome) : toReply.reply(visibleElements));
         });
     }
 
     Key key(Call call, int index) {
-        return supplies.arguments().key(call, index);
+        return dependencies.arguments().key(call, index);
     }
 
     /// Returns the visible elements from the outcome of a read, or null if the read failed or the key has another
     /// type.
     @Nullable
-    ShownElements shown(Key key, Outcome outcome) {
+    VisibleElements visibleElements(Key key, Outcome outcome) {
         if (!(outcome instanceof Outcome.Read(var object))) {
             return null;
         }
-        KeyType found = supplies.typeOf(key, object);
-        boolean fits = found == null || found == type;
-        return fits ? new ShownElements(object, type, supplies.expiryOptions().now()) : null;
+        KeyType found = dependencies.typeOf(key, object);
+        boolean hasExpectedType = found == null || found == type;
+        return hasExpectedType ? new VisibleElements(object, type, dependencies.expiryOptions().now()) : null;
     }
 
-    /// Returns the error reply for an outcome for which [#shown] returned null.
+    /// Returns the error reply for an outcome for which [#visibleElements] returned null.
     static Reply failureOf(Outcome outcome) {
         return outcome instanceof Outcome.Read ? FailureReplies.of(Failure.WRONG_TYPE) : FailureReplies.of(outcome);
     }
@@ -70,9 +70,9 @@ public record ElementAccess(DataSupplies supplies, KeyType type) {
     /// Adds or overwrites elements of the collection at argument 1.
     ///
     /// @param entries the elements by name; must not be empty
-    /// @param answer converts the number of new elements to a reply
-    public void put(Call call, SortedMap<Value, PutElements.Entry> entries, LongFunction<Reply> answer) {
-        change(call, new PutElements(type, new ArrayList<>(entries.values())), answer);
+    /// @param toReply converts the number of new elements to a reply
+    public void put(Call call, SortedMap<Value, PutElements.Entry> entries, LongFunction<Reply> toReply) {
+        change(call, new PutElements(type, new ArrayList<>(entries.values())), toReply);
     }
 
     /// Removes the elements that are named from argument 2 on, and replies with the number of them that existed.
@@ -83,18 +83,18 @@ public record ElementAccess(DataSupplies supplies, KeyType type) {
 
     /// Adds `amount` to the number in an element of the collection at argument 1.
     ///
-    /// @param answer converts the new value to a reply. See
-    ///     [io.murmur.leaderless.value.type.collection.ElementSum#shownAs] for how the value is encoded.
-    public void add(Call call, Value name, long amount, LongFunction<Reply> answer) {
-        change(call, new AddToElement(type, name, amount), answer);
+    /// @param toReply converts the new value to a reply. See
+    ///     [io.murmur.leaderless.value.type.collection.ElementSum#encodedNumber] for how the value is encoded.
+    public void add(Call call, Value name, long amount, LongFunction<Reply> toReply) {
+        change(call, new AddToElement(type, name, amount), toReply);
     }
 
-    private void change(Call call, Mutation mutation, LongFunction<Reply> answer) {
+    private void change(Call call, Mutation mutation, LongFunction<Reply> toReply) {
         call.submit(
-                supplies.put(key(call, 1), mutation),
+                dependencies.newWrite(key(call, 1), mutation),
                 outcome -> call.answer(
                         outcome instanceof Outcome.Written written
-                                ? answer.apply(written.number())
+                                ? toReply.apply(written.number())
                                 : FailureReplies.of(outcome)));
     }
 

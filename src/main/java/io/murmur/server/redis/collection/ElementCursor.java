@@ -14,19 +14,19 @@ import io.murmur.resp.CommandError;
 /// them is mistaken for the 53-bit format.
 final class ElementCursor {
 
-    private static final int PLACE_BITS = 40;
-    private static final long MARK = (1L << 53) - (1L << PLACE_BITS);
+    private static final int POSITION_BITS = 40;
+    private static final long MARKER = (1L << 53) - (1L << POSITION_BITS);
 
     private ElementCursor() {}
 
     /// Returns the position of an element in the scan order.
-    static long placeOf(Value name) {
-        return XxHash64.hash(name.bytes(), 0, name.length(), 0) >>> (Long.SIZE - PLACE_BITS);
+    static long positionOf(Value name) {
+        return XxHash64.hash(name.bytes(), 0, name.length(), 0) >>> (Long.SIZE - POSITION_BITS);
     }
 
     /// Returns the cursor for a position. The cursor 0 marks both the beginning and the end of a scan.
-    static String show(long place) {
-        return place == 0 ? "0" : Long.toString(MARK | place);
+    static String format(long position) {
+        return position == 0 ? "0" : Long.toString(MARKER | position);
     }
 
     /// Returns the position that a client's cursor stands for.
@@ -35,7 +35,7 @@ final class ElementCursor {
     static long parse(String text) {
         try {
             long bits = Long.parseUnsignedLong(text);
-            return bits >>> PLACE_BITS == MARK >>> PLACE_BITS ? bits ^ MARK : bits >>> (Long.SIZE - PLACE_BITS);
+            return bits >>> POSITION_BITS == MARKER >>> POSITION_BITS ? bits ^ MARKER : bits >>> (Long.SIZE - POSITION_BITS);
         } catch (NumberFormatException _) {
             throw new CommandError("invalid cursor");
         }

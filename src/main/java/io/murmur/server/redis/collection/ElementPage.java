@@ -15,24 +15,24 @@ import java.util.function.ToLongFunction;
 /// @param next the position at which the next page starts, as an unsigned number; 0 if this is the last page
 record ElementPage(List<Value> names, long next) {
 
-    private record Placed(long hash, Value name) {}
+    private record HashedName(long hash, Value name) {}
 
-    private static final Comparator<Placed> BY_HASH = (left, right) -> {
+    private static final Comparator<HashedName> BY_HASH = (left, right) -> {
         int byHash = Long.compareUnsigned(left.hash, right.hash);
         return byHash != 0 ? byHash : left.name.compareTo(right.name);
     };
 
     /// Returns the page that starts at position `from`. It has at least `count` elements, unless it is the last page.
     static ElementPage of(Collection<Value> names, long from, int count) {
-        return of(names, from, count, ElementCursor::placeOf);
+        return of(names, from, count, ElementCursor::positionOf);
     }
 
     static ElementPage of(Collection<Value> names, long from, int count, ToLongFunction<Value> hash) {
-        List<Placed> left = new ArrayList<>();
+        List<HashedName> left = new ArrayList<>();
         for (Value name : names) {
-            Placed placed = new Placed(hash.applyAsLong(name), name);
-            if (Long.compareUnsigned(placed.hash, from) >= 0) {
-                left.add(placed);
+            HashedName hashed = new HashedName(hash.applyAsLong(name), name);
+            if (Long.compareUnsigned(hashed.hash, from) >= 0) {
+                left.add(hashed);
             }
         }
         left.sort(BY_HASH);

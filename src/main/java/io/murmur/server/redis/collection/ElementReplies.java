@@ -18,12 +18,12 @@ public final class ElementReplies {
     private ElementReplies() {}
 
     /// Returns 1 if the element exists, and 0 otherwise.
-    static Reply isThere(@Nullable Sibling element) {
+    static Reply exists(@Nullable Sibling element) {
         return element == null ? Replies.ZERO : ONE;
     }
 
     /// Returns the value of an element, or the null reply if the element does not exist.
-    static Reply heldBy(@Nullable Sibling element) {
+    static Reply valueOf(@Nullable Sibling element) {
         Value value = element == null ? null : element.value();
         return value == null ? Replies.NULL : Reply.bulk(value.bytes());
     }
@@ -40,12 +40,12 @@ public final class ElementReplies {
     /// @param flat names and values in alternating order
     public static Reply pairs(RespVersion protocol, List<Reply> flat) {
         if (protocol == RespVersion.RESP2) {
-            return new Reply.Listing(flat);
+            return new Reply.Array(flat);
         }
         List<Reply> pairs = new ArrayList<>(flat.size() / 2);
         for (int i = 0; i < flat.size(); i += 2) {
-            pairs.add(Reply.listing(flat.get(i), flat.get(i + 1)));
+            pairs.add(Reply.array(flat.get(i), flat.get(i + 1)));
         }
-        return new Reply.Listing(pairs);
+        return new Reply.Array(pairs);
     }
 }

@@ -24,7 +24,7 @@ public final class ElementScan {
     private final long from;
     private int count = COUNT_DEFAULT;
     private @Nullable GlobPattern pattern;
-    private boolean withoutHeld;
+    private boolean omitsValues;
 
     private ElementScan(long from) {
         this.from = from;
@@ -48,7 +48,7 @@ public final class ElementScan {
         } else if (hasArgument && request.is(at, "COUNT")) {
             count = Math.min(COUNT_MAX, Arguments.pageSize(request, at + 1));
         } else if (request.is(at, "NOVALUES") && request.is(0, "HSCAN")) {
-            withoutHeld = true;
+            omitsValues = true;
             return 1;
         } else {
             throw Arguments.syntaxError();
@@ -58,8 +58,8 @@ public final class ElementScan {
 
     /// Returns the next cursor and the requested page of `elements`.
     ///
-    /// @param held converts the value of an element to a reply; null to return only names
-    public Reply reply(SortedMap<Value, Sibling> elements, @Nullable Function<Sibling, Reply> held) {
+    /// @param valueToReply converts the value of an element to a reply; null to return only names
+    public Reply reply(SortedMap<Value, Sibling> elements, @Nullable Function<Sibling, Reply> valueToReply) {
         ElementPage page = ElementPage.of(elements.keySet(), from, count);
         List<Reply> replies = new ArrayList<>();
         MatchLimit limit = new MatchLimit();
@@ -68,10 +68,10 @@ public final class ElementScan {
                 continue;
             }
             replies.add(Reply.bulk(name.bytes()));
-            if (held != null && !withoutHeld) {
-                replies.add(held.apply(Objects.requireNonNull(elements.get(name))));
+            if (valueToReply != null && !omitsValues) {
+                replies.add(valueToReply.apply(Objects.requireNonNull(elements.get(name))));
             }
         }
-        return Reply.listing(Reply.bulk(ElementCursor.show(page.next())), new Reply.Listing(replies));
+        return Reply.array(Reply.bulk(ElementCursor.format(page.next())), new Reply.Array(replies));
     }
 }

@@ -32,7 +32,7 @@ final class HashCommands {
         set(call, _ -> Replies.OK);
     }
 
-    private void set(Call call, LongFunction<Reply> answer) {
+    private void set(Call call, LongFunction<Reply> toReply) {
         Request request = call.request();
         if (request.size() % 2 != 0) {
             throw Arguments.wrongNumber(request);
@@ -42,7 +42,7 @@ final class HashCommands {
             Value field = Arguments.value(request, i);
             entries.put(field, new PutElements.Entry(field, Arguments.value(request, i + 1)));
         }
-        hashes.put(call, entries, answer);
+        hashes.put(call, entries, toReply);
     }
 
     void increment(Call call) {
@@ -56,51 +56,51 @@ final class HashCommands {
 
     void get(Call call) {
         Value field = Arguments.value(call.request(), 2);
-        hashes.read(call, shown -> ElementReplies.heldBy(shown.find(field)));
+        hashes.read(call, elements -> ElementReplies.valueOf(elements.find(field)));
     }
 
-    void getSome(Call call) {
-        hashes.read(call, shown -> shown.each(call.request(), ElementReplies::heldBy));
+    void getMany(Call call) {
+        hashes.read(call, elements -> elements.each(call.request(), ElementReplies::valueOf));
     }
 
     void getAll(Call call) {
-        hashes.read(call, shown -> {
+        hashes.read(call, elements -> {
             List<Reply> replies = new ArrayList<>();
-            shown.all().forEach((field, held) -> {
+            elements.all().forEach((field, element) -> {
                 replies.add(Reply.bulk(field.bytes()));
-                replies.add(ElementReplies.heldBy(held));
+                replies.add(ElementReplies.valueOf(element));
             });
-            return new Reply.Pairs(replies);
+            return new Reply.Map(replies);
         });
     }
 
     void exists(Call call) {
         Value field = Arguments.value(call.request(), 2);
-        hashes.read(call, shown -> ElementReplies.isThere(shown.find(field)));
+        hashes.read(call, elements -> ElementReplies.exists(elements.find(field)));
     }
 
     void size(Call call) {
-        hashes.read(call, shown -> Reply.number(shown.all().size()));
+        hashes.read(call, elements -> Reply.number(elements.all().size()));
     }
 
     void names(Call call) {
         hashes.read(
                 call,
-                shown -> new Reply.Listing(ElementReplies.bulks(shown.all().keySet())));
+                elements -> new Reply.Array(ElementReplies.bulks(elements.all().keySet())));
     }
 
     void values(Call call) {
         hashes.read(
                 call,
-                shown -> new Reply.Listing(shown.all().values().stream()
-                        .map(ElementReplies::heldBy)
+                elements -> new Reply.Array(elements.all().values().stream()
+                        .map(ElementReplies::valueOf)
                         .toList()));
     }
 
     void valueLength(Call call) {
         Value field = Arguments.value(call.request(), 2);
-        hashes.read(call, shown -> {
-            Sibling found = shown.find(field);
+        hashes.read(call, elements -> {
+            Sibling found = elements.find(field);
             Value value = found == null ? null : found.value();
             return Reply.number(value == null ? 0 : value.length());
         });
@@ -108,12 +108,12 @@ final class HashCommands {
 
     void scan(Call call) {
         ElementScan scan = ElementScan.parse(call.request());
-        hashes.read(call, shown -> scan.reply(shown.all(), ElementReplies::heldBy));
+        hashes.read(call, elements -> scan.reply(elements.all(), ElementReplies::valueOf));
     }
 
     void random(Call call) {
         RandomPick pick = RandomPick.parse(call.request(), "WITHVALUES");
         RespVersion protocol = call.session().protocol();
-        hashes.read(call, shown -> pick.reply(shown.all(), ElementReplies::heldBy, protocol));
+        hashes.read(call, elements -> pick.reply(elements.all(), ElementReplies::valueOf, protocol));
     }
 }

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param isSingle whether the request has no count
 /// @param count the requested count; 0 if `isSingle`
-/// @param withHeld whether the reply also contains the values or scores
-public record RandomPick(boolean isSingle, int count, boolean withHeld) {
+/// @param withValues whether the reply also contains the values or scores
+public record RandomPick(boolean isSingle, int count, boolean withValues) {
 
     /// The limits on the elements and bytes of a reply to a negative count. Repeated elements could otherwise make
     /// the reply much larger than the collection.
@@ -36,22 +36,22 @@ public record RandomPick(boolean isSingle, int count, boolean withHeld) {
 
     /// Parses the arguments of the request.
     ///
-    /// @param word the option that asks for values or scores; null if the command has no such option
-    public static RandomPick parse(Request request, @Nullable String word) {
+    /// @param valuesOption the option that asks for values or scores; null if the command has no such option
+    public static RandomPick parse(Request request, @Nullable String valuesOption) {
         if (request.size() == 2) {
             return new RandomPick(true, 0, false);
         }
-        boolean withHeld = request.size() == 4 && word != null && request.is(3, word);
-        if (request.size() > 3 && !withHeld) {
+        boolean withValues = request.size() == 4 && valuesOption != null && request.is(3, valuesOption);
+        if (request.size() > 3 && !withValues) {
             throw Arguments.syntaxError();
         }
-        return new RandomPick(false, request.number(2, -REPEATED_MAX, Integer.MAX_VALUE), withHeld);
+        return new RandomPick(false, request.number(2, -REPEATED_MAX, Integer.MAX_VALUE), withValues);
     }
 
     /// Picks random elements and returns them as a reply.
     ///
-    /// @param held converts the value of an element to a reply
-    public Reply reply(SortedMap<Value, Sibling> elements, Function<Sibling, Reply> held, RespVersion protocol) {
+    /// @param valueToReply converts the value of an element to a reply
+    public Reply reply(SortedMap<Value, Sibling> elements, Function<Sibling, Reply> valueToReply, RespVersion protocol) {
         List<Map.Entry<Value, Sibling>> all = new ArrayList<>(elements.entrySet());
         if (isSingle) {
             return all.isEmpty() ? Replies.NULL : Reply.bulk(any(all).getKey().bytes());
@@ -59,11 +59,11 @@ public record RandomPick(boolean isSingle, int count, boolean withHeld) {
         List<Reply> replies = new ArrayList<>();
         for (Map.Entry<Value, Sibling> picked : count < 0 ? repeated(all) : distinct(all)) {
             replies.add(Reply.bulk(picked.getKey().bytes()));
-            if (withHeld) {
-                replies.add(held.apply(picked.getValue()));
+            if (withValues) {
+                replies.add(valueToReply.apply(picked.getValue()));
             }
         }
-        return withHeld ? ElementReplies.pairs(protocol, replies) : new Reply.Listing(replies);
+        return withValues ? ElementReplies.pairs(protocol, replies) : new Reply.Array(replies);
     }
 
     private static <T> T any(List<T> all) {
@@ -84,7 +84,7 @@ public record RandomPick(boolean isSingle, int count, boolean withHeld) {
         for (int i = 0; i < -count && !all.isEmpty(); i++) {
             Map.Entry<Value, Sibling> next = any(all);
             Value value = next.getValue().value();
-            bytes += next.getKey().length() + (long) (withHeld && value != null ? value.length() : 0);
+            bytes += next.getKey().length() + (long) (withValues && value != null ? value.length() : 0);
             if (bytes > REPEATED_BYTES_MAX) {
                 throw new CommandError(
                 "the reply would be larger than " + REPEATED_BYTES_MAX + " bytes; ask for fewer elements");

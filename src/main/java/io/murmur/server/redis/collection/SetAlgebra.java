@@ -32,7 +32,7 @@ final class SetAlgebra {
     }
 
     void intersection(Call call) {
-        readAll(call, 1, call.request().size(), all -> unordered(common(all)));
+        readAll(call, 1, call.request().size(), all -> unordered(intersect(all)));
     }
 
     void union(Call call) {
@@ -63,7 +63,7 @@ final class SetAlgebra {
         int end = (int) keys + 2;
         long limit = limitAt(request, end);
         readAll(call, 2, end, all -> {
-            long size = common(all).size();
+            long size = intersect(all).size();
             return Reply.number(limit == 0 ? size : Math.min(limit, size));
         });
     }
@@ -83,56 +83,56 @@ final class SetAlgebra {
         return limit;
     }
 
-    private static SortedSet<Value> common(List<SortedSet<Value>> all) {
+    private static SortedSet<Value> intersect(List<SortedSet<Value>> all) {
         TreeSet<Value> members = new TreeSet<>(all.getFirst());
         all.subList(1, all.size()).forEach(other -> members.removeIf(member -> !other.contains(member)));
         return members;
     }
 
     private static Reply unordered(Collection<Value> members) {
-        return new Reply.Unordered(ElementReplies.bulks(members));
+        return new Reply.Set(ElementReplies.bulks(members));
     }
 
-    /// Reads the sets from argument `from` (inclusive) to `to` (exclusive), and replies with the result of `answer`.
-    private void readAll(Call call, int from, int to, Function<List<SortedSet<Value>>, Reply> answer) {
-        Gathering gathering = new Gathering(call, to - from, answer);
+    /// Reads the sets from argument `from` (inclusive) to `to` (exclusive), and replies with the result of `toReply`.
+    private void readAll(Call call, int from, int to, Function<List<SortedSet<Value>>, Reply> toReply) {
+        ReadCollector collector = new ReadCollector(call, to - from, toReply);
         Key[] keys = new Key[to - from];
         for (int i = 0; i < keys.length; i++) {
             keys[i] = sets.key(call, from + i);
         }
         for (int i = 0; i < keys.length; i++) {
             int index = i;
-            call.submit(new ClientOperation.Get(keys[i], 0), outcome -> gathering.add(index, keys[index], outcome));
+            call.submit(new ClientOperation.Get(keys[i], 0), outcome -> collector.add(index, keys[index], outcome));
         }
     }
 
     /// Collects the members of all sets of one command, and replies when every read has finished. If a read failed,
     /// the reply is the first error.
-    private final class Gathering {
+    private final class ReadCollector {
 
         private final Call call;
         private final List<SortedSet<Value>> members;
-        private final Function<List<SortedSet<Value>>, Reply> answer;
+        private final Function<List<SortedSet<Value>>, Reply> toReply;
         private @Nullable Outcome failed;
-        private int waiting;
+        private int pending;
 
-        Gathering(Call call, int count, Function<List<SortedSet<Value>>, Reply> answer) {
+        ReadCollector(Call call, int count, Function<List<SortedSet<Value>>, Reply> toReply) {
             this.call = call;
             this.members = new ArrayList<>(Collections.nCopies(count, new TreeSet<>()));
-            this.answer = answer;
-            this.waiting = count;
+            this.toReply = toReply;
+            this.pending = count;
         }
 
         void add(int index, Key key, Outcome outcome) {
-            ShownElements shown = sets.shown(key, outcome);
-            if (shown != null) {
-                members.set(index, new TreeSet<>(shown.all().keySet()));
+            VisibleElements elements = sets.visibleElements(key, outcome);
+            if (elements != null) {
+                members.set(index, new TreeSet<>(elements.all().keySet()));
             } else if (failed == null) {
                 failed = outcome;
             }
-            waiting--;
-            if (waiting == 0) {
-                call.answer(failed == null ? answer.apply(members) : ElementAccess.failureOf(failed));
+            pending--;
+            if (pending == 0) {
+                call.answer(failed == null ? toReply.apply(members) : ElementAccess.failureOf(failed));
             }
         }
     }

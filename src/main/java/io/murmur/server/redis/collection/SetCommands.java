@@ -32,31 +32,31 @@ final class SetCommands {
 
     void isMember(Call call) {
         Value member = Arguments.value(call.request(), 2);
-        sets.read(call, shown -> ElementReplies.isThere(shown.find(member)));
+        sets.read(call, elements -> ElementReplies.exists(elements.find(member)));
     }
 
     void areMembers(Call call) {
-        sets.read(call, shown -> shown.each(call.request(), ElementReplies::isThere));
+        sets.read(call, elements -> elements.each(call.request(), ElementReplies::exists));
     }
 
     void members(Call call) {
         sets.read(
                 call,
-                shown -> new Reply.Unordered(ElementReplies.bulks(shown.all().keySet())));
+                elements -> new Reply.Set(ElementReplies.bulks(elements.all().keySet())));
     }
 
     void size(Call call) {
-        sets.read(call, shown -> Reply.number(shown.all().size()));
+        sets.read(call, elements -> Reply.number(elements.all().size()));
     }
 
     void random(Call call) {
         RandomPick pick = RandomPick.parse(call.request(), null);
         RespVersion protocol = call.session().protocol();
-        sets.read(call, shown -> pick.reply(shown.all(), ElementReplies::heldBy, protocol));
+        sets.read(call, elements -> pick.reply(elements.all(), ElementReplies::valueOf, protocol));
     }
 
     void scan(Call call) {
         ElementScan scan = ElementScan.parse(call.request());
-        sets.read(call, shown -> scan.reply(shown.all(), null));
+        sets.read(call, elements -> scan.reply(elements.all(), null));
     }
 }

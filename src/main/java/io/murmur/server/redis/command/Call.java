@@ -21,7 +21,7 @@ public interface Call {
 
     /// Returns the request to send to the Raft or Paxos group of the command's keys. It differs from [#request] if
     /// the command is wrapped in `KV.ONCE` or `KV.FENCE`, because the group needs the wrapper too.
-    default Request sent() {
+    default Request requestForGroup() {
         return request();
     }
 
@@ -62,7 +62,7 @@ public interface Call {
     /// @param leftNanos the monotonic time at which the request left the server, after waiting for earlier commands
     ///     of its connection
     /// @param path the stages of the request after `leftNanos`, in order
-    void spent(long readNanos, long leftNanos, List<Span> path);
+    void recordLatency(long readNanos, long leftNanos, List<Span> path);
 
     /// Reports that the command still holds only `bytes` of the outcomes received so far. The rest stops counting
     /// towards the memory limits.
@@ -71,7 +71,7 @@ public interface Call {
     /// Restarts the timeout of a command that has many steps.
     ///
     /// @return false if the command should stop, because the client has disconnected or the server is stopping
-    boolean renew();
+    boolean renewTimeout();
 
     /// Turns on detailed latency recording for all operations that are submitted from now on.
     void wantDelays();

@@ -87,10 +87,10 @@ public final class CommandRegistry {
         }
 
         private void queue(Call call) {
-            Transaction open = call.session().transaction();
+            Transaction transaction = call.session().transaction();
             // HELP is the only queued command without facts.
-            if (open != null && (facts == null || isAboutNode(facts.name()))) {
-                open.addForNode(call.request());
+            if (transaction != null && (facts == null || isAboutNode(facts.name()))) {
+                transaction.addForNode(call.request());
                 call.answer(Replies.QUEUED);
             } else {
                 call.answer(call.session().queue(facts));
@@ -103,12 +103,12 @@ public final class CommandRegistry {
     /// A registered command.
     ///
     /// @param isContainer whether the command has subcommands, like `CLIENT`
-    private record Served(CommandFacts facts, Entry entry, boolean isContainer) {}
+    private record Registration(CommandFacts facts, Entry entry, boolean isContainer) {}
 
     private final CommandTable table;
     private final AccessLog accessLog;
     private final int argumentsMax;
-    private final NameTable<Served> served;
+    private final NameTable<Registration> served;
     private @Nullable CommandRoute route;
 
     /// @param accessLog records the commands that users were denied
@@ -141,14 +141,14 @@ public final class CommandRegistry {
         if (facts == null || !facts.isServed()) {
             throw new IllegalArgumentException("commands.txt does not list " + name + " as served");
         }
-        Entry entry = new Entry(facts, facts.shownName(), handler, waitsForEarlier, isQueued);
-        served.put(name, new Served(facts, entry, !table.servedUnder(facts).isEmpty()));
+        Entry entry = new Entry(facts, facts.displayName(), handler, waitsForEarlier, isQueued);
+        served.put(name, new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty()));
         return this;
     }
 
     /// Sets the route that is offered each command before the registered handlers.
-    public void route(CommandRoute elsewhere) {
-        route = elsewhere;
+    public void route(CommandRoute commandRoute) {
+        route = commandRoute;
     }
 
     /// Finishes the registration. Throws if `commands.txt` lists a command as served, but the command has no handler.
@@ -166,7 +166,7 @@ public final class CommandRegistry {
                         false);
             } else if (facts.isServed()
                     && served.get(facts.name()) == null
-                    && table.servedUnder(facts).isEmpty()) {
+                    && table.servedSubcommandsOf(facts).isEmpty()) {
                 throw new IllegalStateException("no handler is registered for " + facts.name());
             }
         }
@@ -176,27 +176,27 @@ public final class CommandRegistry {
     /// Returns the entry that handles `request`. If the request is invalid or the session's user lacks permission,
     /// the entry's handler replies with the error.
     public Entry entryOf(Request request, Session session) {
-        Transaction open = session.transaction();
-        boolean endsOnce = open != null && endsOnce(request);
-        Entry entry = endsOnce ? entryOf(EXEC) : routed(request, session);
+        Transaction transaction = session.transaction();
+        boolean isOnceExecOrDiscard = transaction != null && isOnceExecOrDiscard(request);
+        Entry entry = isOnceExecOrDiscard ? entryOf(EXEC) : offerToRoute(request, session);
         entry = entry == null ? entryOf(request) : entry;
-        if (open != null
-                && (open.database() != session.database()
-                        || !open.nodeCommands().isEmpty()
-                        || open.mayFlush())
-                && (endsOnce || request.is(0, "EXEC"))) {
+        if (transaction != null
+                && (transaction.database() != session.database()
+                        || !transaction.nodeCommands().isEmpty()
+                        || transaction.mayFlush())
+                && (isOnceExecOrDiscard || request.is(0, "EXEC"))) {
             // This EXEC must run alone. Later commands depend on how it changes the connection, for example by
             // selecting a database. Also, a transaction with a flush may be sent to its leader twice.
             entry = new Entry(entry.facts(), entry.shownName(), entry.handler(), true, false);
         }
-        User user = session.checked();
-        entry = user == null ? entry : guarded(entry, request, session, user);
-        return session.isInSubscriberMode() ? forSubscriber(entry) : entry;
+        User user = session.restrictedUser();
+        entry = user == null ? entry : checkAccess(entry, request, session, user);
+        return session.isInSubscriberMode() ? checkSubscriberMode(entry) : entry;
     }
 
     /// Returns whether a request is `KV.ONCE id [SEQ n] EXEC` or `KV.ONCE id [SEQ n] DISCARD`. The handler of `EXEC`
     /// handles both.
-    private static boolean endsOnce(Request request) {
+    private static boolean isOnceExecOrDiscard(Request request) {
         int last = request.size() - 1;
         return request.is(0, "KV.ONCE")
                 && (last == 2 || (last == 4 && request.is(2, "SEQ")))
@@ -208,13 +208,13 @@ public final class CommandRegistry {
     }
 
     /// Returns `entry` if a subscribed RESP2 connection may send the command, or else an entry that rejects it.
-    private static Entry forSubscriber(Entry entry) {
+    private static Entry checkSubscriberMode(Entry entry) {
         CommandFacts facts = entry.facts();
         return facts == null || FOR_SUBSCRIBERS.contains(facts.name())
                 ? entry
                 : refusal(
-                        facts.shownName(),
-                        Reply.error("Can't execute '" + facts.shownName()
+                        facts.displayName(),
+                        Reply.error("Can't execute '" + facts.displayName()
                                 + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed"
                                 + " in this context"));
     }
@@ -225,11 +225,11 @@ public final class CommandRegistry {
     }
 
     /// Offers a request to the route. Returns null if the route does not take it.
-    private @Nullable Entry routed(Request request, Session session) {
-        CommandRoute elsewhere = route;
-        boolean asks = elsewhere != null && (elsewhere.isOpen() || session.transaction() != null);
-        CommandFacts facts = asks ? factsOf(request) : null;
-        if (elsewhere == null || facts == null || !facts.accepts(request.size())) {
+    private @Nullable Entry offerToRoute(Request request, Session session) {
+        CommandRoute commandRoute = route;
+        boolean isRouteActive = commandRoute != null && (commandRoute.isActive() || session.transaction() != null);
+        CommandFacts facts = isRouteActive ? factsOf(request) : null;
+        if (commandRoute == null || facts == null || !facts.accepts(request.size())) {
             return null;
         }
         // The command table lists shard channels as keys, but they belong to no namespace. So pub/sub commands are
@@ -238,21 +238,21 @@ public final class CommandRegistry {
             return null;
         }
         try {
-            return elsewhere.entryOf(facts, request, session);
+            return commandRoute.entryOf(facts, request, session);
         } catch (CommandError | MalformedBytes error) {
-            return refusal(facts.shownName(), Reply.error(String.valueOf(error.getMessage())));
+            return refusal(facts.displayName(), Reply.error(String.valueOf(error.getMessage())));
         }
     }
 
     /// Returns the facts about the command of a request. Returns null if the command or subcommand is unknown, or if
     /// the command is not supported.
     public @Nullable CommandFacts factsOf(Request request) {
-        Served known = served.get(request.at(0));
+        Registration known = served.get(request.at(0));
         return known == null || known.isContainer() ? table.findSubcommand(request) : known.facts();
     }
 
     /// Returns `entry` if the user's permissions and limits allow the command, or else an entry that rejects it.
-    private Entry guarded(Entry entry, Request request, Session session, User user) {
+    private Entry checkAccess(Entry entry, Request request, Session session, User user) {
         CommandFacts facts = entry.facts();
         if (facts == null || facts.isForEveryone()) {
             return entry;
@@ -268,14 +268,14 @@ public final class CommandRegistry {
         } catch (CommandError | MalformedBytes error) {
             refusal = Reply.error(String.valueOf(error.getMessage()));
         }
-        return refusal == null ? entry : refusal(facts.shownName(), refusal);
+        return refusal == null ? entry : refusal(facts.displayName(), refusal);
     }
 
     /// Checks that the client has logged in and that its user may execute a command. Returns the error, or null if
     /// the command is allowed.
     public @Nullable Reply refusal(Session session, User user, CommandFacts command, Request request) {
         if (!session.hasLoggedIn()) {
-            accessLog.refused(Audit.Reason.LOGIN, session, user.name(), command.shownName());
+            accessLog.refused(Audit.Reason.LOGIN, session, user.name(), command.displayName());
             return NOT_LOGGED_IN;
         }
         return denial(session, user, user.refusal(command, request));
@@ -292,7 +292,7 @@ public final class CommandRegistry {
             case CHANNEL -> Audit.Reason.CHANNEL;
         };
         accessLog.refused(reason, session, user.name(), refusal.object());
-        return new Reply.Failure("NOPERM", refusal.sentence());
+        return new Reply.Failure("NOPERM", refusal.message());
     }
 
     /// Looks up the registered handler by the command's name, and checks the number of arguments.
@@ -307,7 +307,7 @@ public final class CommandRegistry {
                     Reply.error("a request of " + request.size() + " arguments is too large, at most " + argumentsMax
                             + " are allowed outside namespaces with protocol = raft or paxos: send it in parts"));
         }
-        Served known = served.get(request.at(0));
+        Registration known = served.get(request.at(0));
         if (known != null && !(known.isContainer() && request.size() > 1)) {
             return known.facts().accepts(request.size()) ? known.entry() : badArity(known.facts());
         }
@@ -315,7 +315,7 @@ public final class CommandRegistry {
         if (facts == null) {
             return isHttp(request) ? HANG_UP : refusal(UNKNOWN, unknown(request));
         }
-        return facts.isServed() ? subcommand(facts, request) : refusal(facts.shownName(), facts.refusal());
+        return facts.isServed() ? subcommand(facts, request) : refusal(facts.displayName(), facts.refusal());
     }
 
     /// Returns whether a request looks like a line of HTTP. A web page can make a browser send an HTTP request to a
@@ -331,25 +331,25 @@ public final class CommandRegistry {
         }
         CommandFacts facts = table.findSubcommand(request);
         if (facts == null && request.is(1, "HELP")) {
-            String name = container.shownName() + "|help";
+            String name = container.displayName() + "|help";
             return request.size() == 2
                     ? new Entry(null, name, call -> call.answer(help(container)), false, true)
                     : badArity(name);
         } else if (facts == null) {
             return refusal(
-                    container.shownName(),
+                    container.displayName(),
                     Reply.error("unknown subcommand '" + quoted(request, 1) + "'. Try " + container.name() + " HELP."));
         }
         if (!facts.isServed()) {
-            return refusal(facts.shownName(), facts.refusal());
+            return refusal(facts.displayName(), facts.refusal());
         }
-        Served known = served.get(facts.name());
+        Registration known = served.get(facts.name());
         return known != null && facts.accepts(request.size()) ? known.entry() : badArity(facts);
     }
 
     private Reply help(CommandFacts container) {
         List<String> lines = new ArrayList<>();
-        for (CommandFacts facts : table.servedUnder(container)) {
+        for (CommandFacts facts : table.servedSubcommandsOf(container)) {
             lines.add(facts.name());
             // For a command that needs a raft or paxos namespace, meaning() is the text of its error and is not
             // suitable as help.
@@ -364,19 +364,19 @@ public final class CommandRegistry {
     }
 
     private static Entry badArity(CommandFacts facts) {
-        return badArity(facts.shownName());
+        return badArity(facts.displayName());
     }
 
     private static Entry badArity(String shownName) {
-        String sentence = "wrong number of arguments for '" + shownName + "' command";
+        String message = "wrong number of arguments for '" + shownName + "' command";
         if (!shownName.equals("exec")) {
-            return refusal(shownName, Reply.error(sentence));
+            return refusal(shownName, Reply.error(message));
         }
         // As in Redis, even an invalid EXEC ends the transaction.
         CommandHandler abort = call -> {
             call.session().endTransaction(false);
             call.session().watch(WatchedKeys.NONE);
-            call.answer(new Reply.Failure("EXECABORT", "Transaction discarded because of: " + sentence));
+            call.answer(new Reply.Failure("EXECABORT", "Transaction discarded because of: " + message));
         };
         return new Entry(null, shownName, abort, false, false);
     }

@@ -12,7 +12,7 @@ public interface CommandRoute {
 
     /// Returns whether this route can take any command at the moment. If not, the registry skips it outside of
     /// transactions.
-    default boolean isOpen() {
+    default boolean isActive() {
         return true;
     }
 

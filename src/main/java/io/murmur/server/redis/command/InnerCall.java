@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// A command that is executed as part of another command, such as `KV.DELAYS`, `KV.ONCE` or `KV.FENCE`. The outer
 /// command's reply is built from the reply or error of this command.
 ///
-/// @param sent the request to send to the Raft or Paxos group of the command's keys, if they have one
-/// @param shown builds the outer reply from the inner reply
-public record InnerCall(Call outer, Request request, Request sent, BiFunction<Reply, Call, Reply> shown)
+/// @param requestForGroup the request to send to the Raft or Paxos group of the command's keys, if they have one
+/// @param toOuterReply builds the outer reply from the inner reply
+public record InnerCall(Call outer, Request request, Request requestForGroup, BiFunction<Reply, Call, Reply> toOuterReply)
         implements Call {
 
     @Override
@@ -27,12 +27,12 @@ public record InnerCall(Call outer, Request request, Request sent, BiFunction<Re
 
     @Override
     public void answer(Reply reply) {
-        outer.answer(shown.apply(reply, outer));
+        outer.answer(toOuterReply.apply(reply, outer));
     }
 
     @Override
     public void answerAndClose(Reply reply) {
-        outer.answerAndClose(shown.apply(reply, outer));
+        outer.answerAndClose(toOuterReply.apply(reply, outer));
     }
 
     @Override
@@ -51,8 +51,8 @@ public record InnerCall(Call outer, Request request, Request sent, BiFunction<Re
     }
 
     @Override
-    public void spent(long readNanos, long leftNanos, List<Span> path) {
-        outer.spent(readNanos, leftNanos, path);
+    public void recordLatency(long readNanos, long leftNanos, List<Span> path) {
+        outer.recordLatency(readNanos, leftNanos, path);
     }
 
     @Override
@@ -61,8 +61,8 @@ public record InnerCall(Call outer, Request request, Request sent, BiFunction<Re
     }
 
     @Override
-    public boolean renew() {
-        return outer.renew();
+    public boolean renewTimeout() {
+        return outer.renewTimeout();
     }
 
     @Override

@@ -10,7 +10,7 @@ final class ByteBufSink implements ByteSink {
 
     private ByteBuf target = Unpooled.EMPTY_BUFFER;
 
-    void into(ByteBuf buffer) {
+    void setTarget(ByteBuf buffer) {
         target = buffer;
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Completions {
 
     private final ConcurrentLinkedQueue<PendingOperation> done = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean wakes = new AtomicBoolean();
+    private final AtomicBoolean isWakeUpScheduled = new AtomicBoolean();
     private final Executor loop;
     private final Runnable work;
     private final MemoryBudget.Share share;
@@ -32,7 +32,7 @@ final class Completions {
 
     /// Counts an operation as finished. Returns its outcome, or `OVERLOADED` if the outcome does not fit into the
     /// memory budget.
-    Outcome admitted(Outcome outcome) {
+    Outcome admit(Outcome outcome) {
         share.end();
         return share.admits(weightOf(outcome)) ? outcome : new Outcome.Failed(Failure.OVERLOADED);
     }
@@ -43,11 +43,11 @@ final class Completions {
     }
 
     void add(PendingOperation operation) {
-        share.pass(weightOf(operation.outcome()));
+        share.addQueued(weightOf(operation.outcome()));
         done.add(operation);
         if (closed) {
             discard();
-        } else if (wakes.compareAndSet(false, true)) {
+        } else if (isWakeUpScheduled.compareAndSet(false, true)) {
             try {
                 loop.execute(work);
             } catch (RejectedExecutionException _) {
@@ -70,14 +70,14 @@ final class Completions {
 
     /// Must be called before [#poll], so that operations that finish later wake the event loop again.
     void beginTaking() {
-        wakes.set(false);
+        isWakeUpScheduled.set(false);
     }
 
     @Nullable
     PendingOperation poll() {
         PendingOperation operation = done.poll();
         if (operation != null) {
-            share.pass(-weightOf(operation.outcome()));
+            share.addQueued(-weightOf(operation.outcome()));
         }
         return operation;
     }

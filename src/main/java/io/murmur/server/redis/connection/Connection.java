@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
 /// One client connection. It decodes commands, passes each one to its handler, and writes the replies in the order of
 /// the commands. [ConnectionHandler] passes it the events of the socket. It runs on one event loop at a time.
 ///
-/// Start reading at [#advance], which drives all work. [#take] looks up a command in the [CommandRegistry] and calls
-/// its handler. The handler replies through a [PendingCommand], possibly much later, and [#writeAnswers] sends the
-/// reply.
+/// Start reading at [#advance], which drives all work. [#startCommand] looks up a command in the [CommandRegistry] and
+/// calls its handler. The handler replies through a [PendingCommand], possibly much later, and [#writeReplies] sends
+/// the reply.
 ///
 /// The connection applies backpressure. It stops reading from the socket while the client does not read its replies,
 /// or while the pending commands exceed their limit in number or memory. The client's TCP window then fills up.
@@ -58,7 +58,7 @@ final class Connection implements Subscriber.Outlet {
         CLOSED
     }
 
-    private final ConnectionSupplies supplies;
+    private final ConnectionDependencies dependencies;
     private final CommandRegistry registry;
     private final ConnectionLimits limits;
     private final Session session;
@@ -87,20 +87,20 @@ final class Connection implements Subscriber.Outlet {
     /// The expected memory of the next outcome: the largest recent outcome, decaying slowly.
     private long expectedWeight;
 
-    Connection(ConnectionSupplies supplies, CommandRegistry registry, Session session, ChannelHandlerContext context) {
-        this.supplies = supplies;
+    Connection(ConnectionDependencies dependencies, CommandRegistry registry, Session session, ChannelHandlerContext context) {
+        this.dependencies = dependencies;
         this.registry = registry;
-        this.limits = supplies.limits();
+        this.limits = dependencies.limits();
         this.session = session;
         this.context = context;
         this.loop = new ConnectionLoop(context.channel());
-        this.input = new InputBuffer(limits, () -> !session.hasLoggedIn(), supplies.large(), loop, this::advance);
-        this.writer = new ReplyWriter(context, supplies.statistics().bytesOut(), this::sent);
+        this.input = new InputBuffer(limits, () -> !session.hasLoggedIn(), dependencies.large(), loop, this::advance);
+        this.writer = new ReplyWriter(context, dependencies.statistics().bytesOut(), this::onOutputSent);
         this.pushes = new PushWriter(session, writer);
-        this.share = supplies.budget().open(this::closeAsLargest);
+        this.share = dependencies.budget().open(this::closeAsLargest);
         this.completions = new Completions(loop, this::advance, share);
-        this.continuations = new Continuations(loop, this::proceeded);
-        this.order = new KeyOrder<>(limits.operationsInFlightMax(), this::hasRoomFor, this::start);
+        this.continuations = new Continuations(loop, this::afterContinuations);
+        this.order = new KeyOrder<>(limits.operationsInFlightMax(), this::mayStart, this::start);
     }
 
     Session session() {
@@ -126,9 +126,9 @@ final class Connection implements Subscriber.Outlet {
     }
 
     /// Called when the socket has accepted output that had to wait.
-    private void sent() {
+    private void onOutputSent() {
         reportMemory();
-        pushes.sent();
+        pushes.onOutputSent();
     }
 
     /// Does all work that is possible now: processes finished operations, reads and starts commands, and writes
@@ -140,16 +140,16 @@ final class Connection implements Subscriber.Outlet {
         }
         advancing = true;
         do {
-            takeOutcomes();
-            takeRequests();
-            writeAnswers();
+            processOutcomes();
+            readRequests();
+            writeReplies();
             order.startReady();
-        } while ((mayTakeRequests() && hasRequests()) || mayWriteAnswers());
+        } while ((mayReadRequests() && hasRequests()) || mayWriteReplies());
         advancing = false;
-        settleReading();
+        updateAutoRead();
     }
 
-    private void takeOutcomes() {
+    private void processOutcomes() {
         PendingOperation operation = completions.poll();
         while (operation != null) {
             Outcome outcome = operation.outcome();
@@ -170,35 +170,35 @@ final class Connection implements Subscriber.Outlet {
         boolean fits = weight == 0
                 || (operation.command().heldBytes() + weight <= limits.memoryBytesHard()
                         && (heldBytes + weight <= limits.memoryBytesHard()
-                                || supplies.budget().hasRoomFor(weight)));
+                                || dependencies.budget().hasCapacityFor(weight)));
         hold(operation.command(), fits ? weight : 0);
-        supplies.written().note(session.writes(), operation.operation(), outcome);
+        dependencies.written().recordWrite(session.writes(), operation.operation(), outcome);
         CausalSession causal = session.causal();
         if (causal != null) {
-            causal.note(operation.operation(), outcome);
+            causal.observe(operation.operation(), outcome);
         }
         if (operation.operation() instanceof ClientOperation.Get get && outcome instanceof Outcome.Read(var object)) {
-            supplies.lookups().read(operation.command().request(), get.key(), object);
-            LeaderlessChanges.read(get.key(), object, supplies.tracking());
+            dependencies.lookups().read(operation.command().request(), get.key(), object);
+            LeaderlessChanges.read(get.key(), object, dependencies.tracking());
         }
-        Outcome told = fits ? outcome : new Outcome.Failed(Failure.OVERLOADED);
+        Outcome delivered = fits ? outcome : new Outcome.Failed(Failure.OVERLOADED);
         long now = System.nanoTime();
-        List<Span> path = operation.pathBackward(supplies.self(), now);
-        operation.command().note(operation, path, now);
-        supplies.operations().delivered(operation.operation(), path);
+        List<Span> path = operation.pathBackward(dependencies.self(), now);
+        operation.command().recordOperationLatency(operation, path, now);
+        dependencies.operations().delivered(operation.operation(), path);
         boolean wasAnswered = operation.command().reply() != null;
-        operation.command().run(() -> operation.deliver(told));
+        operation.command().run(() -> operation.deliver(delivered));
         if (!wasAnswered) {
-            noteLatency(operation.command());
+            recordLatency(operation.command());
         }
         reportMemory();
     }
 
-    private boolean mayTakeRequests() {
+    private boolean mayReadRequests() {
         return phase == Phase.OPEN
                 && commands.size() < limits.unansweredMax()
                 && heldBytes < limits.memoryBytesSoft()
-                && writer.hasRoom();
+                && writer.mayWrite();
     }
 
     private boolean hasRequests() {
@@ -207,29 +207,29 @@ final class Connection implements Subscriber.Outlet {
 
     /// Reports the latency of a command to the slow log and the sampler. Does nothing if the command has no reply
     /// yet.
-    void noteLatency(PendingCommand command) {
+    void recordLatency(PendingCommand command) {
         LatencyChain chain = command.chain();
         if (chain == null || command.reply() == null) {
             return;
         }
-        if (supplies.slowLog().isSlow(command.takenSoFarNanos()) && !command.isBlocking()) {
-            supplies.slowLog().keep(command.request(), session, chain.whole());
+        if (dependencies.slowLog().isSlow(command.elapsedNanos()) && !command.isBlocking()) {
+            dependencies.slowLog().add(command.request(), session, chain.whole());
         }
-        int weight = supplies.sampler().draw(chain.untilNanos());
+        int weight = dependencies.sampler().draw(chain.untilNanos());
         if (weight > 0) {
-            command.addTo(supplies.sampler(), chain.whole(), weight);
+            command.addTo(dependencies.sampler(), chain.whole(), weight);
         }
     }
 
-    private void takeRequests() {
-        while (mayTakeRequests() && hasRequests()) {
+    private void readRequests() {
+        while (mayReadRequests() && hasRequests()) {
             switch (input.next()) {
                 case Decoded.Incomplete _, Decoded.Announced _ -> {}
-                case Decoded.Complete(var request) -> take(request);
+                case Decoded.Complete(var request) -> startCommand(request);
                 case Decoded.Skipped(var refusal) -> refuse(refusal);
-                case Decoded.Garbage(var sentence) -> {
-                    supplies.statistics().garbage().increment();
-                    newCommand(Request.of("garbage")).answerAndClose(Reply.error("Protocol error: " + sentence));
+                case Decoded.ProtocolError(var message) -> {
+                    dependencies.statistics().protocolErrors().increment();
+                    newCommand(Request.of("garbage")).answerAndClose(Reply.error("Protocol error: " + message));
                     phase = Phase.DRAINING;
                 }
             }
@@ -239,28 +239,28 @@ final class Connection implements Subscriber.Outlet {
 
     /// Starts one command: finds its handler and calls it. A command that must wait for earlier commands is put back
     /// into the input buffer instead.
-    private void take(Request request) {
-        CommandRegistry.Entry plain = registry.entryOf(request, session);
-        CommandRegistry.Entry entry = session.transaction() == null ? plain : plain.asQueued();
+    private void startCommand(Request request) {
+        CommandRegistry.Entry registered = registry.entryOf(request, session);
+        CommandRegistry.Entry entry = session.transaction() == null ? registered : registered.asQueued();
         if (entry.waitsForEarlier() && !commands.isEmpty() && !continuesPublishing(entry)) {
             input.postpone(request);
             return;
         }
-        supplies.statistics().commands().increment();
-        session.noteCommand(entry.shownName(), supplies.wallClock().millis());
+        dependencies.statistics().commands().increment();
+        session.recordCommand(entry.shownName(), dependencies.wallClock().millis());
         PendingCommand command = newCommand(request);
-        command.keep(input.takeReservation());
+        command.holdReservation(input.takeReservation());
         command.describe(entry.facts(), entry.shownName());
         command.track(TrackedRead.begin(session, entry.facts(), request));
         pushes.begin(command);
         barrier = entry.waitsForEarlier() && !command.publishes() ? command : null;
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
-            session.want(ReplyMode.SKIP_THIS);
+            session.setReplyMode(ReplyMode.SKIP_THIS);
         }
         command.run(() -> entry.handler().handle(command));
-        command.settle(session.protocol(), session.replyMode() != ReplyMode.ON);
+        command.setReplyFormat(session.protocol(), session.replyMode() != ReplyMode.ON);
         if (session.replyMode() == ReplyMode.SKIP_THIS) {
-            session.want(ReplyMode.ON);
+            session.setReplyMode(ReplyMode.ON);
         }
         if (command.closes()) {
             phase = Phase.DRAINING;
@@ -279,7 +279,7 @@ final class Connection implements Subscriber.Outlet {
     /// Replies with an error to a request that the decoder has skipped, for example because it is too large.
     private void refuse(Reply reply) {
         PendingCommand command = newCommand(Request.of("refused"));
-        command.settle(session.protocol(), session.replyMode() != ReplyMode.ON);
+        command.setReplyFormat(session.protocol(), session.replyMode() != ReplyMode.ON);
         command.answer(session.refuse(reply));
     }
 
@@ -307,9 +307,9 @@ final class Connection implements Subscriber.Outlet {
     /// Returns whether the limits allow an operation to start. While memory is short or too many operations are in
     /// flight, only the operations of the oldest command may start. The reply to that command is written first, which
     /// frees memory.
-    private boolean hasRoomFor(PendingOperation operation) {
-        boolean hasRoom = heldBytes + order.inFlight() * expectedWeight < limits.memoryBytesSoft();
-        return (hasRoom && !supplies.budget().isBusy()) || operation.command() == commands.peek();
+    private boolean mayStart(PendingOperation operation) {
+        boolean hasMemory = heldBytes + order.inFlight() * expectedWeight < limits.memoryBytesSoft();
+        return (hasMemory && !dependencies.budget().isBusy()) || operation.command() == commands.peek();
     }
 
     /// Submits an operation to the coordinators. It fails instead if its deadline passed or the connection closed
@@ -321,33 +321,33 @@ final class Connection implements Subscriber.Outlet {
             operation.answered(new Outcome.Failed(Failure.TRY_AGAIN), null);
         } else {
             if (operation == admitting) {
-                operation.passesTheLine();
+                operation.markNotQueued();
             }
             CausalSession causal = session.causal();
             ClientOperation bound = causal == null ? operation.operation() : causal.bind(operation.operation());
-            supplies.operations().submit(bound, leftMillis, operation);
+            dependencies.operations().submit(bound, leftMillis, operation);
         }
     }
 
     /// Runs `action` after the command timeout. By then, every operation that is in flight now has ended.
-    void later(Runnable action) {
+    void runAfterTimeout(Runnable action) {
         var _ = loop.schedule(action, limits.commandTimeoutMillis());
     }
 
     KeyEvents keyEvents() {
-        return supplies.keyEvents();
+        return dependencies.keyEvents();
     }
 
     NodeId self() {
-        return supplies.self();
+        return dependencies.self();
     }
 
     /// Runs `action` on the event loop, followed by [#advance]. May be called from any thread.
-    void proceed(Runnable action) {
+    void runOnEventLoop(Runnable action) {
         continuations.add(action);
     }
 
-    private void proceeded() {
+    private void afterContinuations() {
         if (phase == Phase.CLOSED) {
             // An action may have subscribed after the connection was closed, so remove the subscriptions again.
             pushes.close();
@@ -368,27 +368,27 @@ final class Connection implements Subscriber.Outlet {
     }
 
     ServerStatistics statistics() {
-        return supplies.statistics();
+        return dependencies.statistics();
     }
 
-    private boolean mayWriteAnswers() {
+    private boolean mayWriteReplies() {
         PendingCommand head = commands.peek();
-        return head != null && head.reply() != null && isAnswering() && writer.hasRoom() && pushes.admitsReply();
+        return head != null && head.reply() != null && isReplying() && writer.mayWrite() && pushes.admitsReply();
     }
 
-    private boolean isAnswering() {
+    private boolean isReplying() {
         return phase == Phase.OPEN || phase == Phase.DRAINING;
     }
 
     /// Writes the replies that are ready, in command order, and flushes them. It stops at the first command that has
     /// no reply yet.
-    private void writeAnswers() {
-        if (!isAnswering()) {
+    private void writeReplies() {
+        if (!isReplying()) {
             return;
         }
         pushes.write();
         PendingCommand head = commands.peek();
-        while (head != null && isAnswering() && writer.hasRoom()) {
+        while (head != null && isReplying() && writer.mayWrite()) {
             Reply reply = head.reply();
             if (reply == null || !pushes.admitsReply()) {
                 break;
@@ -415,7 +415,7 @@ final class Connection implements Subscriber.Outlet {
             phase = Phase.CLOSING;
         }
         writer.flush(phase == Phase.CLOSING);
-        pushes.proceed();
+        pushes.scheduleNextWrite();
         reportMemory();
     }
 
@@ -427,8 +427,8 @@ final class Connection implements Subscriber.Outlet {
             long queuedBytes = open == null ? 0 : open.bytes();
             long inputBytes = input.heldBytes();
             long unsentBytes = writer.unsentBytes();
-            session.buffers().noteRequests(inputBytes, heldBytes, queuedBytes);
-            session.buffers().noteOutput(unsentBytes + pushes.waitingBytes(), pushes.waiting());
+            session.buffers().setRequestBytes(inputBytes, heldBytes, queuedBytes);
+            session.buffers().setOutput(unsentBytes + pushes.waitingBytes(), pushes.waiting());
             share.hold(heldBytes + inputBytes + unsentBytes + queuedBytes);
         }
     }
@@ -437,7 +437,7 @@ final class Connection implements Subscriber.Outlet {
     /// any thread.
     private void closeAsLargest() {
         try {
-            loop.run(() -> cut("the memory limit for all connections was reached, and this one used the most: "
+            loop.run(() -> disconnect("the memory limit for all connections was reached, and this one used the most: "
             + share.bytes() + " bytes of requests and replies"));
         } catch (RejectedExecutionException _) {
             LOG.debug("The server has stopped and has already closed the connection of {}", session.remote());
@@ -445,29 +445,29 @@ final class Connection implements Subscriber.Outlet {
     }
 
     void logHttpClient(Request request) {
-        supplies.statistics().garbage().increment();
+        dependencies.statistics().protocolErrors().increment();
         String word = request.text(0);
         LOG.warn("Closed the connection of {}: it sent {}, perhaps for a web page", session.remote(), word);
     }
 
     /// Closes the connection at once because it uses too many resources.
     @Override
-    public void cut(String reason) {
+    public void disconnect(String reason) {
         if (phase != Phase.CLOSED) {
-            supplies.statistics().cut().increment();
+            dependencies.statistics().evicted().increment();
             LOG.info("Closed the connection of {}: {}", session.remote(), reason);
-            closed();
+            onChannelClosed();
             // Bypass the TLS handler, which would keep the unsent data until the client reads it.
             var _ = context.pipeline().firstContext().close();
         }
     }
 
     /// Pauses or resumes reading from the socket.
-    private void settleReading() {
+    private void updateAutoRead() {
         // A blocked command must notice when the client disconnects. The end of the stream comes after any commands
         // that wait, so the connection has to keep reading to see it.
         boolean readsAhead = session.hasLeavingHook() && input.heldBytes() < limits.memoryBytesSoft();
-        boolean wanted = !clientHasClosed && (readsAhead || (mayTakeRequests() && input.isEmpty()));
+        boolean wanted = !clientHasClosed && (readsAhead || (mayReadRequests() && input.isEmpty()));
         if (wanted != reading && phase != Phase.CLOSED) {
             reading = wanted;
             context.channel().config().setAutoRead(wanted);
@@ -476,7 +476,7 @@ final class Connection implements Subscriber.Outlet {
 
     /// Stops reading commands, and closes the connection once all pending commands have their replies.
     void drain() {
-        if (isAnswering()) {
+        if (isReplying()) {
             phase = Phase.DRAINING;
             session.leave();
             advance();
@@ -485,26 +485,26 @@ final class Connection implements Subscriber.Outlet {
 
     /// Called when the client has closed its side. The commands already received are still executed and get their
     /// replies.
-    void ended() {
+    void onInputClosed() {
         clientHasClosed = true;
         session.leave();
         advance();
     }
 
     /// Releases all resources. Called when the channel is closed.
-    void closed() {
+    void onChannelClosed() {
         if (phase != Phase.CLOSED) {
             phase = Phase.CLOSED;
             input.discard();
             writer.discard();
             pushes.close();
             commands.forEach(PendingCommand::endTracking);
-            commands.forEach(PendingCommand::leavePlaceLater);
+            commands.forEach(PendingCommand::releaseReservationLater);
             commands.clear();
             heldBytes = 0;
             order.discardWaiting();
             completions.close();
-            share.giveBack();
+            share.release();
             session.leave();
         }
     }

@@ -28,45 +28,45 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
     /// The interval at which a client that does not read its replies is checked.
-    private static final long MOMENT_MILLIS = 100;
+    private static final long STALL_CHECK_MILLIS = 100;
 
     /// The size of a subscriber's socket send buffer. By default, the kernel would buffer up to 4 MiB for each
     /// subscriber that does not read. Messages are cheaper in the mailboxes, where all subscribers share one copy.
     private static final int SUBSCRIBER_SEND_BYTES = 128 << 10;
 
-    private final ConnectionSupplies supplies;
+    private final ConnectionDependencies dependencies;
     private final CommandRegistry registry;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Connection connection;
     /// Whether a check for a stalled client is scheduled.
-    private boolean watching;
+    private boolean isCheckingStall;
     /// Whether another thread has asked to close this connection, as `CLIENT KILL` does. That thread's client may get
     /// its reply before the channel is closed, so input is ignored from then on.
     private volatile boolean isKilled;
 
     /// @param registry the commands of the port that accepted the connection
-    public ConnectionHandler(ConnectionSupplies supplies, CommandRegistry registry) {
-        this.supplies = supplies;
+    public ConnectionHandler(ConnectionDependencies dependencies, CommandRegistry registry) {
+        this.dependencies = dependencies;
         this.registry = registry;
     }
 
     @Override
     public void channelActive(ChannelHandlerContext active) {
         context = active;
-        Session session = supplies.sessions()
+        Session session = dependencies.sessions()
                 .open(
-                        shown(active.channel().remoteAddress()),
-                        shown(active.channel().localAddress()),
-                        supplies.wallClock().millis(),
+                        formatAddress(active.channel().remoteAddress()),
+                        formatAddress(active.channel().localAddress()),
+                        dependencies.wallClock().millis(),
                         this);
-        supplies.statistics().accepted().increment();
-        connection = new Connection(supplies, registry, session, active);
+        dependencies.statistics().accepted().increment();
+        connection = new Connection(dependencies, registry, session, active);
     }
 
     @Override
     public void channelRead(ChannelHandlerContext active, Object message) {
         ByteBuf chunk = (ByteBuf) message;
-        supplies.statistics().bytesIn().add(chunk.readableBytes());
+        dependencies.statistics().bytesIn().add(chunk.readableBytes());
         Connection current = connection;
         if (current == null || isKilled) {
             chunk.release();
@@ -83,11 +83,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
             return;
         }
         if (active.channel().isWritable()) {
-            current.writer().endExtraRoom();
+            current.writer().resetUnsentLimit();
             current.advance();
-        } else if (!watching) {
-            watching = true;
-            watch(active, current, current.writer().sentBytes(), 0);
+        } else if (!isCheckingStall) {
+            isCheckingStall = true;
+            scheduleStallCheck(active, current, current.writer().sentBytes(), 0);
         }
     }
 
@@ -95,30 +95,30 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     ///
     /// @param sentBytes the number of bytes sent so far
     /// @param idleMillis how long the client has already read nothing
-    private void watch(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
-        long moment = Math.min(MOMENT_MILLIS, supplies.limits().stallMillis() - idleMillis);
-        Runnable look = () -> look(active, current, sentBytes, idleMillis + moment);
-        var _ = new ConnectionLoop(active.channel()).schedule(look, moment);
+    private void scheduleStallCheck(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
+        long delayMillis = Math.min(STALL_CHECK_MILLIS, dependencies.limits().stallMillis() - idleMillis);
+        Runnable checkStall = () -> checkStall(active, current, sentBytes, idleMillis + delayMillis);
+        var _ = new ConnectionLoop(active.channel()).schedule(checkStall, delayMillis);
     }
 
     /// Closes the connection if the client has read nothing for the stall timeout. Before that, it allows more unread
     /// replies, because the client may still be sending a long pipeline.
-    private void look(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
+    private void checkStall(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
         ReplyWriter writer = current.writer();
-        watching = active.channel().isActive() && !writer.isRead();
-        if (!watching) {
+        isCheckingStall = active.channel().isActive() && !writer.isClientKeepingUp();
+        if (!isCheckingStall) {
             return;
         }
-        ConnectionLimits limits = supplies.limits();
+        ConnectionLimits limits = dependencies.limits();
         if (writer.sentBytes() > sentBytes) {
-            watch(active, current, writer.sentBytes(), 0);
+            scheduleStallCheck(active, current, writer.sentBytes(), 0);
         } else if (idleMillis >= limits.stallMillis()) {
-            current.cut("the client stopped reading its replies");
+            current.disconnect("the client stopped reading its replies");
         } else {
-            if (writer.makeRoom(limits.memoryBytesHard(), supplies.budget())) {
+            if (writer.raiseUnsentLimit(limits.memoryBytesHard(), dependencies.budget())) {
                 current.advance();
             }
-            watch(active, current, sentBytes, idleMillis);
+            scheduleStallCheck(active, current, sentBytes, idleMillis);
         }
     }
 
@@ -127,7 +127,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     public void userEventTriggered(ChannelHandlerContext active, Object event) {
         Connection current = connection;
         if (current != null && event instanceof ChannelInputShutdownEvent) {
-            current.ended();
+            current.onInputClosed();
         } else if (current != null && event instanceof ChannelOutputShutdownEvent) {
             current.advance();
         }
@@ -137,8 +137,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     public void channelInactive(ChannelHandlerContext inactive) {
         Connection current = connection;
         if (current != null) {
-            current.closed();
-            supplies.sessions().close(current.session());
+            current.onChannelClosed();
+            dependencies.sessions().close(current.session());
         }
     }
 
@@ -191,7 +191,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     public CompletionStage<?> moveToSubscribers() {
         Channel channel = Objects.requireNonNull(context).channel();
         channel.config().setOption(ChannelOption.SO_SNDBUF, SUBSCRIBER_SEND_BYTES);
-        return new ConnectionLoop(channel).moveTo(supplies.subscriberLoops().next());
+        return new ConnectionLoop(channel).moveTo(dependencies.subscriberLoops().next());
     }
 
     @Override
@@ -199,7 +199,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         return Objects.requireNonNull(connection);
     }
 
-    private static String shown(@Nullable SocketAddress address) {
+    private static String formatAddress(@Nullable SocketAddress address) {
         return address instanceof InetSocketAddress internet
                 ? internet.getAddress().getHostAddress() + ":" + internet.getPort()
                 : "?:0";

@@ -37,22 +37,22 @@ final class InputBuffer {
     private @Nullable Request postponed;
     private long waitingBytes;
     /// The memory reservation of the request that is being decoded; null if it has no large argument.
-    private LargeArguments.@Nullable Place reading;
+    private LargeArguments.@Nullable Reservation currentReservation;
     /// The memory reservation of the last complete request, until its command takes it over.
-    private LargeArguments.@Nullable Place complete;
+    private LargeArguments.@Nullable Reservation completedReservation;
     /// The timer that limits how long a large argument waits for memory; null if no argument is waiting.
-    private @Nullable ScheduledFuture<?> patience;
+    private @Nullable ScheduledFuture<?> reservationTimer;
 
-    /// @param isStranger whether the client still has to log in
+    /// @param needsLogin whether the client still has to log in
     /// @param loop the event loop of the connection
     /// @param advance resumes the connection when a large argument has got its memory or has timed out
     InputBuffer(
             ConnectionLimits limits,
-            BooleanSupplier isStranger,
+            BooleanSupplier needsLogin,
             LargeArguments large,
             ConnectionLoop loop,
             Runnable advance) {
-        this.decoder = new RequestDecoder(limits.request(), isStranger);
+        this.decoder = new RequestDecoder(limits.request(), needsLogin);
         this.large = large;
         this.loop = loop;
         this.limits = limits;
@@ -80,22 +80,22 @@ final class InputBuffer {
     }
 
     boolean isEmpty() {
-        return postponed == null && patience == null && chunks.isEmpty();
+        return postponed == null && reservationTimer == null && chunks.isEmpty();
     }
 
     /// Returns whether [#next] may be called.
     ///
     /// @param isIdle whether all earlier commands have their replies
     boolean hasNext(boolean isIdle) {
-        return postponed == null ? patience == null && !chunks.isEmpty() : isIdle;
+        return postponed == null ? reservationTimer == null && !chunks.isEmpty() : isIdle;
     }
 
     /// Decodes the next request. If the result is `Incomplete` and [#hasNext] is still true, call this method again.
     Decoded next() {
-        Request waited = postponed;
-        if (waited != null) {
+        Request pending = postponed;
+        if (pending != null) {
             postponed = null;
-            return new Decoded.Complete(waited);
+            return new Decoded.Complete(pending);
         }
         ByteBuf chunk = chunks.element();
         ByteBuffer bytes = view;
@@ -109,90 +109,90 @@ final class InputBuffer {
         if (!bytes.hasRemaining()) {
             view = null;
             chunks.remove().release();
-        } else if (decoded instanceof Decoded.Garbage) {
+        } else if (decoded instanceof Decoded.ProtocolError) {
             discard();
         }
         switch (decoded) {
-            case Decoded.Announced(int length) -> announced(length);
+            case Decoded.Announced(int length) -> reserveMemory(length);
             case Decoded.Complete _ -> {
-                complete = reading;
-                reading = null;
+                completedReservation = currentReservation;
+                currentReservation = null;
             }
-            case Decoded.Skipped _ -> stopReading();
-            case Decoded.Incomplete _, Decoded.Garbage _ -> {}
+            case Decoded.Skipped _ -> releaseCurrentReservation();
+            case Decoded.Incomplete _, Decoded.ProtocolError _ -> {}
         }
         return decoded;
     }
 
     /// Reserves memory for a large argument whose length the decoder has just read.
-    private void announced(int length) {
-        if (!large.areTaken()) {
+    private void reserveMemory(int length) {
+        if (!large.areAccepted()) {
             decoder.refuse(RequestDecoder.tooLarge(length, RequestDecoder.LARGE_BYTES));
             return;
         }
-        LargeArguments.Place place = reading == null ? large.place(() -> loop.execute(this::enter)) : reading;
-        reading = place;
-        if (place.ask(length)) {
-            accept(place);
+        LargeArguments.Reservation reservation = currentReservation == null ? large.newReservation(() -> loop.execute(this::onReservationGranted)) : currentReservation;
+        currentReservation = reservation;
+        if (reservation.reserve(length)) {
+            accept(reservation);
         } else {
-            patience = loop.schedule(this::giveUp, limits.commandTimeoutMillis());
+            reservationTimer = loop.schedule(this::onReservationTimeout, limits.commandTimeoutMillis());
         }
     }
 
-    private void accept(LargeArguments.Place place) {
+    private void accept(LargeArguments.Reservation reservation) {
         decoder.accept();
-        var _ = loop.schedule(() -> checkPace(place), limits.stallMillis());
+        var _ = loop.schedule(() -> checkPace(reservation), limits.stallMillis());
     }
 
     /// Rejects a large argument that is still incomplete after the stall timeout, if other connections are waiting
     /// for memory. Otherwise checks again a second later.
     @SuppressWarnings("ReferenceEquality") // Each request has its own reservation.
-    private void checkPace(LargeArguments.Place place) {
-        if (place != reading || patience != null) {
+    private void checkPace(LargeArguments.Reservation reservation) {
+        if (reservation != currentReservation || reservationTimer != null) {
             return;
         }
-        if (large.isWaitedFor()) {
+        if (large.hasWaiters()) {
             decoder.refuse(SLOW);
-            stopReading();
+            releaseCurrentReservation();
         } else {
-            var _ = loop.schedule(() -> checkPace(place), 1_000);
+            var _ = loop.schedule(() -> checkPace(reservation), 1_000);
         }
     }
 
     /// Resumes decoding after the reservation has been granted.
-    private void enter() {
-        ScheduledFuture<?> waited = patience;
-        LargeArguments.Place place = reading;
+    private void onReservationGranted() {
+        ScheduledFuture<?> pending = reservationTimer;
+        LargeArguments.Reservation reservation = currentReservation;
         // The wait may have timed out just before this call.
-        if (waited != null && place != null && place.isTaken()) {
-            waited.cancel(false);
-            patience = null;
-            accept(place);
+        if (pending != null && reservation != null && reservation.isGranted()) {
+            pending.cancel(false);
+            reservationTimer = null;
+            accept(reservation);
             advance.run();
         }
     }
 
-    private void giveUp() {
-        patience = null;
-        stopReading();
+    private void onReservationTimeout() {
+        reservationTimer = null;
+        releaseCurrentReservation();
         decoder.refuse(BUSY);
         advance.run();
     }
 
-    private void stopReading() {
-        LargeArguments.Place place = reading;
-        if (place != null) {
-            place.leave();
-            reading = null;
+    private void releaseCurrentReservation() {
+        LargeArguments.Reservation reservation = currentReservation;
+        if (reservation != null) {
+            reservation.release();
+            currentReservation = null;
         }
     }
 
     /// Hands over the memory reservation of the last complete request, or returns null if it has none. The caller
     /// must release the reservation.
-    LargeArguments.@Nullable Place takeReservation() {
-        LargeArguments.Place place = complete;
-        complete = null;
-        return place;
+    LargeArguments.@Nullable Reservation takeReservation() {
+        LargeArguments.Reservation reservation = completedReservation;
+        completedReservation = null;
+        return reservation;
     }
 
     long heldBytes() {
@@ -203,15 +203,15 @@ final class InputBuffer {
         view = null;
         postponed = null;
         waitingBytes = 0;
-        ScheduledFuture<?> waited = patience;
-        if (waited != null) {
-            waited.cancel(false);
-            patience = null;
+        ScheduledFuture<?> pending = reservationTimer;
+        if (pending != null) {
+            pending.cancel(false);
+            reservationTimer = null;
         }
-        stopReading();
-        LargeArguments.Place place = takeReservation();
-        if (place != null) {
-            place.leave();
+        releaseCurrentReservation();
+        LargeArguments.Reservation reservation = takeReservation();
+        if (reservation != null) {
+            reservation.release();
         }
         decoder.end();
         chunks.forEach(ByteBuf::release);

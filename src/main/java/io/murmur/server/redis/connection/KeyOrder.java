@@ -29,25 +29,25 @@ final class KeyOrder<T extends KeyOrder.Member> {
         boolean isWrite();
     }
 
-    private final LookupTable<Key, Line<T>> lines = new LookupTable<>();
+    private final LookupTable<Key, KeyQueue<T>> queues = new LookupTable<>();
     /// The operations that do not conflict with earlier ones, and wait only for the limits.
     private final ArrayDeque<T> ready = new ArrayDeque<>();
     private final int inFlightMax;
-    private final Predicate<T> hasRoom;
+    private final Predicate<T> hasMemory;
     private final Consumer<T> start;
     private int inFlight;
     private boolean starting;
 
-    /// @param hasRoom tests whether there is enough memory for the outcome of an operation
+    /// @param hasMemory tests whether there is enough memory for the outcome of an operation
     /// @param start starts an operation. The operation may finish before `start` returns
-    KeyOrder(int inFlightMax, Predicate<T> hasRoom, Consumer<T> start) {
-        this.hasRoom = hasRoom;
+    KeyOrder(int inFlightMax, Predicate<T> hasMemory, Consumer<T> start) {
+        this.hasMemory = hasMemory;
         this.inFlightMax = inFlightMax;
         this.start = start;
     }
 
     /// The state of one key. It works like a read-write lock with a queue of waiting operations.
-    private static final class Line<T extends Member> {
+    private static final class KeyQueue<T extends Member> {
         private final ArrayDeque<T> waiting = new ArrayDeque<>(2);
         private int reading;
         private boolean writing;
@@ -81,16 +81,16 @@ final class KeyOrder<T extends KeyOrder.Member> {
     void admit(T operation) {
         Key key = operation.key();
         if (key != null) {
-            Line<T> line = lines.get(key);
-            if (line == null) {
-                line = new Line<>();
-                lines.put(key, line);
+            KeyQueue<T> queue = queues.get(key);
+            if (queue == null) {
+                queue = new KeyQueue<>();
+                queues.put(key, queue);
             }
-            if (!line.waiting.isEmpty() || !line.admits(operation)) {
-                line.waiting.add(operation);
+            if (!queue.waiting.isEmpty() || !queue.admits(operation)) {
+                queue.waiting.add(operation);
                 return;
             }
-            line.enter(operation);
+            queue.enter(operation);
         }
         ready.add(operation);
         startReady();
@@ -106,20 +106,20 @@ final class KeyOrder<T extends KeyOrder.Member> {
     }
 
     private void leave(T operation, Key key) {
-        Line<T> line = lines.get(key);
-        if (line == null) {
+        KeyQueue<T> queue = queues.get(key);
+        if (queue == null) {
             return; // discardWaiting has removed the queue.
         }
-        line.leave(operation);
-        T next = line.waiting.peek();
-        while (next != null && line.admits(next)) {
-            line.enter(next);
+        queue.leave(operation);
+        T next = queue.waiting.peek();
+        while (next != null && queue.admits(next)) {
+            queue.enter(next);
             ready.add(next);
-            line.waiting.poll();
-            next = line.waiting.peek();
+            queue.waiting.poll();
+            next = queue.waiting.peek();
         }
-        if (line.isIdle()) {
-            lines.remove(key);
+        if (queue.isIdle()) {
+            queues.remove(key);
         }
     }
 
@@ -146,7 +146,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
         Iterator<T> candidates = ready.iterator();
         while (candidates.hasNext()) {
             T candidate = candidates.next();
-            if (hasRoom.test(candidate)) {
+            if (hasMemory.test(candidate)) {
                 candidates.remove();
                 return candidate;
             }
@@ -157,7 +157,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
     /// Drops all operations that have not started.
     void discardWaiting() {
         ready.clear();
-        lines.clear();
+        queues.clear();
     }
 
     /// Returns the number of operations in flight.

@@ -18,99 +18,99 @@ public final class LargeArguments {
     private static final long BYTES_MAX = 8 << 20;
 
     private final long bytesMax;
-    private final BooleanSupplier areTaken;
-    private final ArrayDeque<Place> waiting = new ArrayDeque<>();
-    private long taken;
+    private final BooleanSupplier areAccepted;
+    private final ArrayDeque<Reservation> waiting = new ArrayDeque<>();
+    private long reservedBytes;
 
     /// @param bytesMax the limit for all reservations together. A single reservation may be larger
-    /// @param areTaken whether the cluster accepts large arguments. May be called from any thread
-    LargeArguments(long bytesMax, BooleanSupplier areTaken) {
+    /// @param areAccepted whether the cluster accepts large arguments. May be called from any thread
+    LargeArguments(long bytesMax, BooleanSupplier areAccepted) {
         this.bytesMax = bytesMax;
-        this.areTaken = areTaken;
+        this.areAccepted = areAccepted;
     }
 
     /// Creates an instance with the limit that suits a heap size.
     ///
     /// @param heapBytes the maximum size of the JVM's heap
-    public static LargeArguments inHeapOf(long heapBytes, BooleanSupplier areTaken) {
-        return new LargeArguments(Math.min(heapBytes / HEAP_PER_BYTE, BYTES_MAX), areTaken);
+    public static LargeArguments inHeapOf(long heapBytes, BooleanSupplier areAccepted) {
+        return new LargeArguments(Math.min(heapBytes / HEAP_PER_BYTE, BYTES_MAX), areAccepted);
     }
 
-    boolean areTaken() {
-        return areTaken.getAsBoolean();
+    boolean areAccepted() {
+        return areAccepted.getAsBoolean();
     }
 
     /// The memory that one request has reserved or is waiting for.
-    final class Place {
+    final class Reservation {
 
-        private final Runnable enter;
+        private final Runnable onGranted;
         private long bytes;
-        private long asked;
+        private long requestedBytes;
 
-        private Place(Runnable enter) {
-            this.enter = enter;
+        private Reservation(Runnable onGranted) {
+            this.onGranted = onGranted;
         }
 
         /// Reserves `more` bytes. A request that already holds memory gets more at once, even beyond the limit.
         /// Otherwise two requests could wait for each other forever.
         ///
         /// @return whether the memory was granted at once. If not, the callback runs when it is granted
-        boolean ask(long more) {
+        boolean reserve(long more) {
             synchronized (LargeArguments.this) {
-                boolean isFirst = waiting.isEmpty() && hasRoomFor(more);
+                boolean isFirst = waiting.isEmpty() && hasCapacityFor(more);
                 if (bytes > 0 || isFirst) {
-                    take(more);
+                    grant(more);
                     return true;
                 }
-                asked = more;
+                requestedBytes = more;
                 waiting.add(this);
                 return false;
             }
         }
 
         /// Releases the reserved memory, and stops waiting for memory.
-        void leave() {
+        void release() {
             synchronized (LargeArguments.this) {
                 waiting.remove(this);
-                taken -= bytes;
+                reservedBytes -= bytes;
                 bytes = 0;
-                letIn();
+                grantWaiting();
             }
         }
 
-        boolean isTaken() {
+        boolean isGranted() {
             synchronized (LargeArguments.this) {
                 return bytes > 0;
             }
         }
 
-        private void take(long more) {
+        private void grant(long more) {
             bytes += more;
-            taken += more;
+            reservedBytes += more;
         }
     }
 
     /// Creates an empty reservation.
     ///
-    /// @param enter called when memory is granted after a wait. May be called from any thread, and must not block
-    Place place(Runnable enter) {
-        return new Place(enter);
+    /// @param onGranted called when memory is granted after a wait. May be called from any thread, and must not block
+    Reservation newReservation(Runnable onGranted) {
+        return new Reservation(onGranted);
     }
 
-    synchronized boolean isWaitedFor() {
+    synchronized boolean hasWaiters() {
         return !waiting.isEmpty();
     }
 
-    private boolean hasRoomFor(long more) {
-        return taken == 0 || taken + more <= bytesMax;
+    private boolean hasCapacityFor(long more) {
+        return reservedBytes == 0 || reservedBytes + more <= bytesMax;
     }
 
-    private void letIn() {
-        Place next = waiting.peek();
-        while (next != null && hasRoomFor(next.asked)) {
+    private void grantWaiting() {
+        Reservation next = waiting.peek();
+        while (next != null && hasCapacityFor(next.requestedBytes)) {
             waiting.remove();
-            next.take(next.asked);
-            next.enter.run();
+            next.grant(next.requestedBytes);
+            next.onGranted.run();
             next = waiting.peek();
         }
     }

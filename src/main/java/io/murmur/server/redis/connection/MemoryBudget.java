@@ -17,7 +17,7 @@ public final class MemoryBudget {
     /// read small ones.
     private static final int SMALL_BYTES = 4 * 1024;
     /// A connection is closed in favour of another only if it holds more than this multiple of the other's memory.
-    private static final int GREED = 2;
+    private static final int EVICTION_FACTOR = 2;
     /// The maximum number of operations in flight for all connections. The oldest command of each connection is
     /// exempt. More operations would only queue up at the coordinators, and delay clients that send one command at a
     /// time.
@@ -48,7 +48,7 @@ public final class MemoryBudget {
             if (more != 0) {
                 bytes = now;
                 if (used.addAndGet(more) > bytesMax && more > 0) {
-                    endGreatest();
+                    closeLargest();
                 }
             }
         }
@@ -61,12 +61,12 @@ public final class MemoryBudget {
         /// method closes a connection that holds much more memory, and returns true. If there is no such connection,
         /// it returns false.
         boolean admits(long size) {
-            if (size <= SMALL_BYTES || hasRoomFor(size)) {
+            if (size <= SMALL_BYTES || hasCapacityFor(size)) {
                 return true;
             }
-            Optional<Share> greatest = greatest().filter(share -> share.bytes() > GREED * (bytes + size));
-            greatest.ifPresent(share -> share.end.run());
-            return greatest.isPresent();
+            Optional<Share> largest = largest().filter(share -> share.bytes() > EVICTION_FACTOR * (bytes + size));
+            largest.ifPresent(share -> share.end.run());
+            return largest.isPresent();
         }
 
         /// Records that an operation has started.
@@ -80,12 +80,12 @@ public final class MemoryBudget {
         }
 
         /// Counts the memory of an outcome that is queued for the event loop. A negative `size` releases that memory.
-        void pass(long size) {
+        void addQueued(long size) {
             used.addAndGet(size);
         }
 
         /// Releases the share when its connection is closed.
-        void giveBack() {
+        void release() {
             hold(0);
             shares.remove(this);
         }
@@ -100,11 +100,11 @@ public final class MemoryBudget {
         return share;
     }
 
-    private void endGreatest() {
-        greatest().ifPresent(share -> share.end.run());
+    private void closeLargest() {
+        largest().ifPresent(share -> share.end.run());
     }
 
-    private Optional<Share> greatest() {
+    private Optional<Share> largest() {
         return shares.stream().max(Comparator.comparingLong(Share::bytes));
     }
 
@@ -115,7 +115,7 @@ public final class MemoryBudget {
     }
 
     /// Returns whether `bytes` more fit into the budget.
-    boolean hasRoomFor(long bytes) {
+    boolean hasCapacityFor(long bytes) {
         return used.get() + bytes <= bytesMax;
     }
 }

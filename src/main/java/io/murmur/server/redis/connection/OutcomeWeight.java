@@ -7,7 +7,7 @@ import io.murmur.machine.Key;
 /// Estimates the memory, in bytes, that the outcome of an operation holds.
 final class OutcomeWeight {
 
-    private static final int SMALL = 32;
+    private static final int OVERHEAD_BYTES = 32;
 
     private OutcomeWeight() {}
 
@@ -16,14 +16,14 @@ final class OutcomeWeight {
             case Outcome.Read(var object) -> {
                 long weight = 0;
                 for (Sibling sibling : object.siblings()) {
-                    weight += SMALL + (long) sibling.length();
+                    weight += OVERHEAD_BYTES + (long) sibling.length();
                 }
                 yield weight;
             }
             case Outcome.Listed(var keys, _, _) -> {
                 long weight = 0;
                 for (Key key : keys) {
-                    weight += SMALL + (long) key.length();
+                    weight += OVERHEAD_BYTES + (long) key.length();
                 }
                 yield weight;
             }

@@ -47,17 +47,17 @@ final class PendingCommand implements Call {
     private static final Executor PAUSE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
     /// The estimated memory of a command and its operation in bytes, without the request and the reply.
-    private static final int WEIGHT = 500;
+    private static final int OVERHEAD_BYTES = 500;
 
     /// Commands that execute other commands.
-    private static final List<String> RUNNING_OTHERS =
+    private static final List<String> WRAPPER_COMMANDS =
             List.of("EXEC", "EVAL", "EVALSHA", "KV.ONCE", "KV.FENCE", "KV.DELAYS");
 
     private final Connection connection;
     private final Request request;
     private final long arrivedNanos;
-    /// The monotonic time at which the current timeout began. [#renew] moves it forward.
-    private long takenNanos;
+    /// The monotonic time at which the current timeout began. [#renewTimeout] moves it forward.
+    private long timeoutStartNanos;
     private long deadlineNanos;
     /// The latencies of all operations of this command; null unless the handler has asked for them.
     private @Nullable List<OperationDelays> delays;
@@ -66,7 +66,7 @@ final class PendingCommand implements Call {
     /// Whether the client has switched off the reply with `CLIENT REPLY`.
     private boolean isSilent;
     /// Whether the command itself has no ordinary reply, like `SUBSCRIBE`.
-    private boolean isMute;
+    private boolean hasNoReply;
     private boolean closes;
     private final int database;
     private long heldBytes;
@@ -78,17 +78,17 @@ final class PendingCommand implements Call {
     private @Nullable Reply reply;
     private @Nullable CommandFacts facts;
     private String shownName = CommandRegistry.UNKNOWN;
-    private LargeArguments.@Nullable Place place;
+    private LargeArguments.@Nullable Reservation reservation;
     private @Nullable TrackedRead tracked;
 
-    PendingCommand(Connection connection, Request request, long takenNanos, long deadlineNanos) {
+    PendingCommand(Connection connection, Request request, long timeoutStartNanos, long deadlineNanos) {
         this.connection = connection;
         this.request = request;
         this.database = connection.session().database();
-        this.arrivedNanos = takenNanos;
-        this.takenNanos = takenNanos;
+        this.arrivedNanos = timeoutStartNanos;
+        this.timeoutStartNanos = timeoutStartNanos;
         this.deadlineNanos = deadlineNanos;
-        this.heldBytes = WEIGHT + request.weight();
+        this.heldBytes = OVERHEAD_BYTES + request.weight();
         this.usage = connection.session().usage();
         if (usage != null) {
             usage.begin(heldBytes);
@@ -97,14 +97,14 @@ final class PendingCommand implements Call {
 
     /// Fixes the protocol version of the reply, and whether it is suppressed. `HELLO` and `CLIENT REPLY` change these
     /// settings for later commands, but must not affect earlier commands whose replies are still unwritten.
-    void settle(RespVersion in, boolean silently) {
+    void setReplyFormat(RespVersion in, boolean silently) {
         protocol = in;
         isSilent = silently;
     }
 
     /// Holds the memory reservation for large arguments until the reply is written.
-    void keep(LargeArguments.@Nullable Place taken) {
-        place = taken;
+    void holdReservation(LargeArguments.@Nullable Reservation taken) {
+        reservation = taken;
     }
 
     void track(@Nullable TrackedRead read) {
@@ -147,18 +147,18 @@ final class PendingCommand implements Call {
             return false;
         }
         return publishes()
-                || RUNNING_OTHERS.contains(facts.name())
+                || WRAPPER_COMMANDS.contains(facts.name())
                 || (facts.flags().contains("write") && facts.keys().hasAny());
     }
 
     void releaseReservation() {
-        leaveUser();
-        if (place != null) {
-            place.leave();
+        releaseUserUsage();
+        if (reservation != null) {
+            reservation.release();
         }
     }
 
-    private void leaveUser() {
+    private void releaseUserUsage() {
         if (usage != null) {
             usage.end(heldBytes);
             usage = null;
@@ -167,10 +167,10 @@ final class PendingCommand implements Call {
 
     /// Releases the command's resources after the client has disconnected. The memory reservation is held for one
     /// more command timeout, because the command may still be in flight.
-    void leavePlaceLater() {
-        leaveUser();
-        if (place != null) {
-            connection.later(place::leave);
+    void releaseReservationLater() {
+        releaseUserUsage();
+        if (reservation != null) {
+            connection.runAfterTimeout(reservation::release);
         }
     }
 
@@ -180,20 +180,20 @@ final class PendingCommand implements Call {
         try {
             part.run();
         } catch (CommandError error) {
-            answerFault(error.reply());
+            answerWithError(error.reply());
         } catch (MalformedBytes malformed) {
-            answerFault(Reply.error(String.valueOf(malformed.getMessage())));
+            answerWithError(Reply.error(String.valueOf(malformed.getMessage())));
         } catch (RejectedExecutionException full) {
-            answerFault(new Reply.Failure("OVERLOADED", String.valueOf(full.getMessage())));
-        } catch (RuntimeException fault) {
-            LOG.error("Could not execute the command {}", request.text(0), fault);
-            answerFault(INTERNAL_ERROR);
+            answerWithError(new Reply.Failure("OVERLOADED", String.valueOf(full.getMessage())));
+        } catch (RuntimeException error) {
+            LOG.error("Could not execute the command {}", request.text(0), error);
+            answerWithError(INTERNAL_ERROR);
         }
     }
 
-    private void answerFault(Reply fault) {
+    private void answerWithError(Reply error) {
         if (reply == null) {
-            answer(fault);
+            answer(error);
         }
     }
 
@@ -250,7 +250,7 @@ final class PendingCommand implements Call {
     }
 
     /// Publishes the keyspace events for one write of this command. May be called from any thread.
-    void announce(ClientOperation.Put put, Outcome.Written outcome) {
+    void publishKeyEvents(ClientOperation.Put put, Outcome.Written outcome) {
         connection.keyEvents().written(request, put, outcome);
     }
 
@@ -262,13 +262,13 @@ final class PendingCommand implements Call {
 
     @Override
     public void answerByPushes() {
-        isMute = true;
+        hasNoReply = true;
         answer(Replies.OK);
     }
 
     @Override
     public void hangUp() {
-        isMute = true;
+        hasNoReply = true;
         answerAndClose(Replies.OK);
         connection.logHttpClient(request);
     }
@@ -284,7 +284,7 @@ final class PendingCommand implements Call {
 
     @Override
     public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> then) {
-        var _ = work.whenComplete((result, failure) -> connection.proceed(() -> {
+        var _ = work.whenComplete((result, failure) -> connection.runOnEventLoop(() -> {
             boolean wasAnswered = reply != null;
             run(() -> {
                 throwIfFailed(failure);
@@ -292,7 +292,7 @@ final class PendingCommand implements Call {
                 protocol = session().protocol();
             });
             if (!wasAnswered) {
-                connection.noteLatency(this);
+                connection.recordLatency(this);
             }
         }));
     }
@@ -306,17 +306,17 @@ final class PendingCommand implements Call {
 
     @Override
     public void keepOnly(long bytes) {
-        connection.hold(this, WEIGHT + request.weight() + bytes - heldBytes);
+        connection.hold(this, OVERHEAD_BYTES + request.weight() + bytes - heldBytes);
     }
 
     /// Restarts the timeout once half of it has passed. That also drops the latencies recorded so far, because they
     /// would grow with every step of a long command.
     @Override
-    public boolean renew() {
+    public boolean renewTimeout() {
         long now = System.nanoTime();
-        if (deadlineNanos - now < (deadlineNanos - takenNanos) / 2) {
-            deadlineNanos += now - takenNanos;
-            takenNanos = now;
+        if (deadlineNanos - now < (deadlineNanos - timeoutStartNanos) / 2) {
+            deadlineNanos += now - timeoutStartNanos;
+            timeoutStartNanos = now;
             chain = null;
         }
         return connection.isOpen();
@@ -337,7 +337,7 @@ final class PendingCommand implements Call {
     }
 
     /// Records the latency of an operation whose outcome is about to be delivered.
-    void note(PendingOperation operation, List<Span> pathBackward, long nowNanos) {
+    void recordOperationLatency(PendingOperation operation, List<Span> pathBackward, long nowNanos) {
         LatencyChain last = new LatencyChain(operation.before(), operation, pathBackward, nowNanos);
         chain = last;
         if (delays != null) {
@@ -346,7 +346,7 @@ final class PendingCommand implements Call {
     }
 
     @Override
-    public void spent(long readNanos, long leftNanos, List<Span> path) {
+    public void recordLatency(long readNanos, long leftNanos, List<Span> path) {
         long now = System.nanoTime();
         NodeId self = connection.self();
         List<Span> backward = new ArrayList<>(path.size() + 3);
@@ -361,9 +361,9 @@ final class PendingCommand implements Call {
             chain = chain.before();
         }
         long before = Math.max(0, leftNanos - untilNanos());
-        long inLine = Math.min(before, leftNanos - readNanos);
-        Span.add(backward, Stage.DOOR_LINE, self, inLine);
-        Span.add(backward, Stage.DOOR, self, before - inLine);
+        long queuedNanos = Math.min(before, leftNanos - readNanos);
+        Span.add(backward, Stage.DOOR_LINE, self, queuedNanos);
+        Span.add(backward, Stage.DOOR, self, before - queuedNanos);
         LatencyChain last = new LatencyChain(chain, null, backward, now);
         chain = last;
         if (delays != null) {
@@ -381,12 +381,12 @@ final class PendingCommand implements Call {
     /// at which the command was received.
     long untilNanos() {
         LatencyChain last = chain;
-        return last == null ? takenNanos : last.untilNanos();
+        return last == null ? timeoutStartNanos : last.untilNanos();
     }
 
     /// Returns the time from the command's arrival to its last outcome.
-    long takenSoFarNanos() {
-        return untilNanos() - takenNanos;
+    long elapsedNanos() {
+        return untilNanos() - timeoutStartNanos;
     }
 
     @Nullable
@@ -399,7 +399,7 @@ final class PendingCommand implements Call {
     }
 
     boolean isSilent() {
-        return isSilent || isMute;
+        return isSilent || hasNoReply;
     }
 
     boolean closes() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// the outcome on another thread, and [Completions] passes this object back to the connection's event loop.
 final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
 
-    private static final int PATH_USUALLY = 16;
+    private static final int TYPICAL_SPAN_COUNT = 16;
 
     private final PendingCommand command;
     private final ClientOperation operation;
@@ -28,7 +28,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
     private final long fromNanos;
     /// The latencies of the command's earlier operations; null if there are none.
     private final @Nullable LatencyChain before;
-    private boolean isInLine = true;
+    private boolean wasQueued = true;
     /// The outcome. The thread that completes the operation writes it before adding this object to [Completions].
     private @Nullable Outcome outcome;
 
@@ -45,8 +45,8 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
     }
 
     /// Records that the operation started at once, without waiting in [KeyOrder].
-    void passesTheLine() {
-        isInLine = false;
+    void markNotQueued() {
+        wasQueued = false;
     }
 
     PendingCommand command() {
@@ -69,23 +69,23 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
 
     /// Receives the outcome and queues it for the event loop. May be called from any thread.
     @Override
-    public void answered(Outcome reached, @Nullable OperationTrace way) {
-        if (operation instanceof ClientOperation.Put put && reached instanceof Outcome.Written written) {
+    public void answered(Outcome result, @Nullable OperationTrace operationTrace) {
+        if (operation instanceof ClientOperation.Put put && result instanceof Outcome.Written written) {
             // Publish here rather than on the event loop, which drops the outcomes of a client that has disconnected.
-            command.announce(put, written);
+            command.publishKeyEvents(put, written);
         }
-        outcome = completions.admitted(reached);
-        trace = way;
+        outcome = completions.admit(result);
+        trace = operationTrace;
         completions.add(this);
     }
 
     /// Returns the outcome. May be called only after this object was taken from [Completions].
     Outcome outcome() {
-        Outcome reached = outcome;
-        if (reached == null) {
+        Outcome result = outcome;
+        if (result == null) {
             throw new IllegalStateException("the operation has no outcome yet");
         }
-        return reached;
+        return result;
     }
 
     @Override
@@ -96,23 +96,23 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
     /// Returns the latency spans of this operation in reverse order. They cover the time in the server, at the
     /// coordinator and the replicas, and in the server again.
     List<Span> pathBackward(NodeId self, long nowNanos) {
-        Stage atTheServer = isInLine ? Stage.DOOR_LINE : Stage.DOOR;
-        List<Span> path = new ArrayList<>(PATH_USUALLY);
-        OperationTrace way = trace;
-        if (way == null) {
-            Span.add(path, atTheServer, self, nowNanos - fromNanos);
+        Stage serverStage = wasQueued ? Stage.DOOR_LINE : Stage.DOOR;
+        List<Span> path = new ArrayList<>(TYPICAL_SPAN_COUNT);
+        OperationTrace operationTrace = trace;
+        if (operationTrace == null) {
+            Span.add(path, serverStage, self, nowNanos - fromNanos);
         } else {
-            Span.add(path, Stage.DOOR_RETURN, self, nowNanos - way.answeredNanos());
-            way.addBackward(path);
-            Span.add(path, atTheServer, self, way.arrivedNanos() - fromNanos);
+            Span.add(path, Stage.DOOR_RETURN, self, nowNanos - operationTrace.answeredNanos());
+            operationTrace.addBackward(path);
+            Span.add(path, serverStage, self, operationTrace.arrivedNanos() - fromNanos);
         }
         return path;
     }
 
     /// Returns one report for each node that the coordinator sent a request to.
     List<RemoteCallReport> hops() {
-        OperationTrace way = trace;
-        return way == null ? List.of() : way.hops();
+        OperationTrace operationTrace = trace;
+        return operationTrace == null ? List.of() : operationTrace.hops();
     }
 
     /// Returns the latencies of the command's earlier operations, or null if there are none.
@@ -123,8 +123,8 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
 
     /// Passes the outcome to the command. The field is cleared first, because the outcome may be large and the
     /// command may keep a reference to this object until it replies.
-    void deliver(Outcome reached) {
+    void deliver(Outcome result) {
         outcome = null;
-        then.accept(reached);
+        then.accept(result);
     }
 }

@@ -83,11 +83,11 @@ final class PushWriter {
         }
         Subscriber subscriber = session.subscriber();
         while (!waiting.isEmpty()
-                && writer.hasRoom()
+                && writer.mayWrite()
                 && (subscriber == null || !subscriber.mailbox().isInPush())) {
             switch (waiting.take()) {
                 case Invalidations.Message.Keys(var names) ->
-                    invalidate(new Reply.Listing(
+                    invalidate(new Reply.Array(
                             names.stream().map(name -> Reply.bulk(name.bytes())).toList()));
                 case Invalidations.Message.Everything() -> invalidate(Replies.NULL);
                 case Invalidations.Message.RedirectBroken(var id) -> push(REDIRECT_BROKEN, Reply.number(id));
@@ -98,7 +98,7 @@ final class PushWriter {
     /// Writes one invalidation. As in Redis, a RESP2 connection gets invalidations only while it is subscribed.
     private void invalidate(Reply keys) {
         if (protocol == RespVersion.RESP2 && session.isSubscribed()) {
-            writer.write(Reply.listing(MESSAGE, CHANNEL, keys), protocol);
+            writer.write(Reply.array(MESSAGE, CHANNEL, keys), protocol);
         } else {
             push(INVALIDATE, keys);
         }
@@ -144,7 +144,7 @@ final class PushWriter {
 
     /// Schedules another turn if messages are pending: at once if the socket accepts data, or else as soon as it
     /// does.
-    void proceed() {
+    void scheduleNextWrite() {
         Subscriber subscriber = session.subscriber();
         if (subscriber == null) {
             return;
@@ -152,12 +152,12 @@ final class PushWriter {
         if (isDue(subscriber.mailbox())) {
             subscriber.wake();
         } else {
-            writer.watch();
+            writer.notifyWhenSent();
         }
     }
 
     /// Resumes writing messages. Called when the socket has accepted output that had to wait.
-    void sent() {
+    void onOutputSent() {
         Subscriber subscriber = session.subscriber();
         if (subscriber != null) {
             subscriber.wake();

@@ -22,7 +22,7 @@ final class ReplyWriter {
     private final ChannelHandlerContext context;
     private final ConnectionLoop loop;
     private final LongAdder bytesOut;
-    private final Runnable sent;
+    private final Runnable onOutputSent;
     private final ByteBufSink sink = new ByteBufSink();
     private @Nullable ByteBuf batch;
     /// The total number of bytes that were passed to Netty.
@@ -31,14 +31,14 @@ final class ReplyWriter {
     /// sends all its commands before it reads any reply.
     private long extraBytes;
     private boolean written;
-    private boolean watching;
+    private boolean isNotificationPending;
 
-    /// @param sent called when the socket has accepted output that had to wait
-    ReplyWriter(ChannelHandlerContext context, LongAdder bytesOut, Runnable sent) {
+    /// @param onOutputSent called when the socket has accepted output that had to wait
+    ReplyWriter(ChannelHandlerContext context, LongAdder bytesOut, Runnable onOutputSent) {
         this.context = context;
         this.loop = new ConnectionLoop(context.channel());
         this.bytesOut = bytesOut;
-        this.sent = sent;
+        this.onOutputSent = onOutputSent;
     }
 
     /// Returns the number of bytes that Netty could not yet write to the socket.
@@ -48,7 +48,7 @@ final class ReplyWriter {
     }
 
     /// Returns whether replies can still reach the client. If not, they are dropped.
-    boolean isHeard() {
+    boolean isOutputOpen() {
         return context.channel().unsafe().outboundBuffer() != null;
     }
 
@@ -59,14 +59,14 @@ final class ReplyWriter {
 
     /// Returns whether another reply may be written. That is the case if the client keeps up with reading, or if the
     /// limit for unsent replies was raised.
-    boolean hasRoom() {
-        return isRead() || unsentBytes() < extraBytes;
+    boolean mayWrite() {
+        return isClientKeepingUp() || unsentBytes() < extraBytes;
     }
 
     /// Returns whether the client keeps up with reading its replies. Also returns true if the client has
     /// disconnected.
-    boolean isRead() {
-        return context.channel().isWritable() || !isHeard();
+    boolean isClientKeepingUp() {
+        return context.channel().isWritable() || !isOutputOpen();
     }
 
     /// Raises the limit for unsent replies to twice their current size. A client may send all its commands before it
@@ -74,9 +74,9 @@ final class ReplyWriter {
     ///
     /// @param bytesMax the maximum size of unsent replies
     /// @return whether the limit was raised
-    boolean makeRoom(long bytesMax, MemoryBudget budget) {
+    boolean raiseUnsentLimit(long bytesMax, MemoryBudget budget) {
         long waiting = unsentBytes();
-        if (2 * waiting > bytesMax || !budget.hasRoomFor(waiting)) {
+        if (2 * waiting > bytesMax || !budget.hasCapacityFor(waiting)) {
             return false;
         }
         extraBytes = 2 * waiting;
@@ -84,32 +84,32 @@ final class ReplyWriter {
     }
 
     /// Restores the normal limit for unsent replies. Called when the client reads again.
-    void endExtraRoom() {
+    void resetUnsentLimit() {
         extraBytes = 0;
     }
 
     /// Returns a sink for bytes that the next flush will send.
     ByteSink sink() {
-        ByteBuf into = batch;
-        if (into == null) {
-            into = context.alloc().ioBuffer(FIRST_BYTES);
-            batch = into;
+        ByteBuf buffer = batch;
+        if (buffer == null) {
+            buffer = context.alloc().ioBuffer(FIRST_BYTES);
+            batch = buffer;
         }
-        sink.into(into);
+        sink.setTarget(buffer);
         return sink;
     }
 
     void write(Reply reply, RespVersion protocol) {
         ReplyEncoder.write(reply, protocol, sink());
-        ByteBuf into = batch;
-        if (into != null && into.readableBytes() >= BATCH_BYTES) {
-            forward(into);
+        ByteBuf buffer = batch;
+        if (buffer != null && buffer.readableBytes() >= BATCH_BYTES) {
+            forward(buffer);
         }
     }
 
     private void forward(ByteBuf full) {
         batch = null;
-        if (!isHeard()) {
+        if (!isOutputOpen()) {
             full.release();
             return;
         }
@@ -130,7 +130,7 @@ final class ReplyWriter {
         if (written) {
             written = false;
             context.flush();
-            watch();
+            notifyWhenSent();
         }
         if (closes) {
             var _ = context.writeAndFlush(context.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
@@ -138,13 +138,13 @@ final class ReplyWriter {
     }
 
     /// Arranges for the callback to run once the socket has accepted all bytes that are unsent now.
-    void watch() {
-        if (!watching && unsentBytes() > 0) {
-            watching = true;
+    void notifyWhenSent() {
+        if (!isNotificationPending && unsentBytes() > 0) {
+            isNotificationPending = true;
             var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER)
                     .addListener(_ -> loop.run(() -> {
-                        watching = false;
-                        sent.run();
+                        isNotificationPending = false;
+                        onOutputSent.run();
                     }));
         }
     }

@@ -7,14 +7,14 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.tracking.Reader;
-import io.murmur.tracking.Watch;
+import io.murmur.tracking.TrackedKey;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The keys that one command reads on a connection with `CLIENT TRACKING`. This object exists from the start of the
 /// command until its reply is written.
-record TrackedRead(Reader reader, List<Watch> watches) {
+record TrackedRead(Reader reader, List<TrackedKey> watches) {
 
     /// Starts tracking the keys of a command. Must be called before the command runs. Returns null if the command
     /// reads no tracked key.

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// Newer clients identify themselves with `HELLO` or `CLIENT SETINFO`. They get the real error.
 final class UnreadErrors {
 
-    private static final List<String> PAGES_OF_ELEMENTS = List.of("HSCAN", "SSCAN", "ZSCAN");
-    private static final List<String> PASSING = List.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN");
+    private static final List<String> ELEMENT_SCANS = List.of("HSCAN", "SSCAN", "ZSCAN");
+    private static final List<String> TEMPORARY_ERRORS = List.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN");
     /// A cursor for the beginning of a scan. The reply cannot use "0", because in a reply that means the end.
     private static final String BEGINNING = "1";
 
@@ -30,14 +30,14 @@ final class UnreadErrors {
 
     /// Returns the empty page that replaces `reply`, or null if the client can be sent `reply` itself.
     static @Nullable Reply pageInsteadOf(Reply reply, Request request, Session session) {
-        if (session.isIntroduced() || !(reply instanceof Reply.Failure(var code, _)) || !PASSING.contains(code)) {
+        if (session.isIntroduced() || !(reply instanceof Reply.Failure(var code, _)) || !TEMPORARY_ERRORS.contains(code)) {
             return null;
         }
-        boolean isOfElements = PAGES_OF_ELEMENTS.stream().anyMatch(name -> request.is(0, name));
-        if (!isOfElements && !request.is(0, "SCAN")) {
+        boolean isElementScan = ELEMENT_SCANS.stream().anyMatch(name -> request.is(0, name));
+        if (!isElementScan && !request.is(0, "SCAN")) {
             return null;
         }
-        String cursor = request.text(isOfElements ? 2 : 1);
-        return Reply.listing(Reply.bulk(cursor.equals("0") ? BEGINNING : cursor), Replies.EMPTY);
+        String cursor = request.text(isElementScan ? 2 : 1);
+        return Reply.array(Reply.bulk(cursor.equals("0") ? BEGINNING : cursor), Replies.EMPTY);
     }
 }

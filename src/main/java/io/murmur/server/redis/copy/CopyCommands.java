@@ -14,7 +14,7 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.data.Arguments;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.data.FailureReplies;
 import java.util.function.Consumer;
 
@@ -27,25 +27,25 @@ public final class CopyCommands {
 
     private static final Reply ONE = Reply.number(1);
     private static final Reply NO_SUCH_KEY = Reply.error("no such key");
-    private static final Reply BOTH_THERE = new Reply.Failure(
+    private static final Reply OLD_KEY_MAY_REMAIN = new Reply.Failure(
             "UNKNOWN", "the new key was written, but the old key may still exist; delete the old key, or retry");
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
     private final Arguments arguments;
     private final ShownClusterCache cluster;
     private final int valueBytesMax;
 
     /// @param valueBytesMax the maximum size of a value that `RESTORE` accepts
-    public CopyCommands(DataSupplies supplies, ShownClusterCache cluster, int valueBytesMax) {
+    public CopyCommands(DataDependencies dependencies, ShownClusterCache cluster, int valueBytesMax) {
         this.cluster = cluster;
-        this.supplies = supplies;
-        this.arguments = supplies.arguments();
+        this.dependencies = dependencies;
+        this.arguments = dependencies.arguments();
         this.valueBytesMax = valueBytesMax;
     }
 
     /// Registers the handlers of these commands in `registry`.
-    public void writeInto(CommandRegistry registry) {
-        var dumps = new DumpCommands(supplies, valueBytesMax);
+    public void registerIn(CommandRegistry registry) {
+        var dumps = new DumpCommands(dependencies, valueBytesMax);
         registry.serveAfterEarlier("COPY", this::copy)
                 .serveAfterEarlier("RENAME", this::rename)
                 .serveAfterEarlier("MOVE", this::move)
@@ -62,24 +62,24 @@ public final class CopyCommands {
             throw new CommandError("source and destination objects are the same");
         }
         read(call, from, source -> {
-            KeyContent carried = KeyContent.of(from, source, supplies);
-            if (carried == null) {
+            KeyContent content = KeyContent.of(from, source, dependencies);
+            if (content == null) {
                 call.answer(Replies.ZERO);
             } else if (options.replaces()) {
-                Replacement.write(call, supplies, new Replacement.Order(to, carried, null), () -> call.answer(ONE));
+                ContentWriter.write(call, dependencies, new ContentWriter.Target(to, content, null), () -> call.answer(ONE));
             } else {
-                copyIntoNothing(call, to, carried, () -> call.answer(ONE));
+                copyIfAbsent(call, to, content, () -> call.answer(ONE));
             }
         });
     }
 
     /// Writes the content to the key `to` and runs `then`. Replies with 0 instead if that key exists.
-    private void copyIntoNothing(Call call, Key to, KeyContent carried, Runnable then) {
-        read(call, to, there -> {
-            if (supplies.typeOf(to, there) != null) {
+    private void copyIfAbsent(Call call, Key to, KeyContent content, Runnable then) {
+        read(call, to, existing -> {
+            if (dependencies.typeOf(to, existing) != null) {
                 call.answer(Replies.ZERO);
             } else {
-                Replacement.write(call, supplies, new Replacement.Order(to, carried, there.past()), then);
+                ContentWriter.write(call, dependencies, new ContentWriter.Target(to, content, existing.past()), then);
             }
         });
     }
@@ -125,11 +125,11 @@ public final class CopyCommands {
         Key from = arguments.key(call, 1);
         Key to = arguments.key(call, 1, database);
         read(call, from, source -> {
-            KeyContent carried = KeyContent.of(from, source, supplies);
-            if (carried == null) {
+            KeyContent content = KeyContent.of(from, source, dependencies);
+            if (content == null) {
                 call.answer(Replies.ZERO);
             } else {
-                copyIntoNothing(call, to, carried, () -> delete(call, from, source, ONE));
+                copyIfAbsent(call, to, content, () -> delete(call, from, source, ONE));
             }
         });
     }
@@ -140,16 +140,16 @@ public final class CopyCommands {
         Key from = arguments.key(call, 1);
         Key to = arguments.key(call, 2);
         read(call, from, source -> {
-            KeyContent carried = KeyContent.of(from, source, supplies);
-            if (carried == null) {
+            KeyContent content = KeyContent.of(from, source, dependencies);
+            if (content == null) {
                 call.answer(NO_SUCH_KEY);
             } else if (from.equals(to)) {
                 call.answer(Replies.OK);
             } else {
-                Replacement.write(
+                ContentWriter.write(
                         call,
-                        supplies,
-                        new Replacement.Order(to, carried, null),
+                        dependencies,
+                        new ContentWriter.Target(to, content, null),
                         () -> delete(call, from, source, Replies.OK));
             }
         });
@@ -157,8 +157,8 @@ public final class CopyCommands {
 
     private void delete(Call call, Key key, StoredObject asRead, Reply done) {
         call.submit(
-                supplies.put(key, new Mutation.Delete(), asRead.past()),
-                outcome -> call.answer(outcome instanceof Outcome.Written ? done : BOTH_THERE));
+                dependencies.newWrite(key, new Mutation.Delete(), asRead.past()),
+                outcome -> call.answer(outcome instanceof Outcome.Written ? done : OLD_KEY_MAY_REMAIN));
     }
 
     private static void read(Call call, Key key, Consumer<StoredObject> then) {

@@ -14,7 +14,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.data.FailureReplies;
 import org.jspecify.annotations.Nullable;
 
@@ -27,20 +27,20 @@ final class DumpCommands {
 
     private static final Reply BUSY = new Reply.Failure("BUSYKEY", "Target key name already exists.");
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
     private final DumpLimits limits;
 
-    DumpCommands(DataSupplies supplies, int valueBytesMax) {
-        this.supplies = supplies;
+    DumpCommands(DataDependencies dependencies, int valueBytesMax) {
+        this.dependencies = dependencies;
         this.limits = new DumpLimits(valueBytesMax, ELEMENTS_MAX);
     }
 
     void dump(Call call) {
-        Key key = supplies.arguments().key(call, 1);
+        Key key = dependencies.arguments().key(call, 1);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             if (outcome instanceof Outcome.Read(var object)) {
-                KeyContent carried = KeyContent.of(key, object, supplies);
-                call.answer(carried == null ? Replies.NULL : Reply.bulk(DumpWriter.write(carried.content())));
+                KeyContent keyContent = KeyContent.of(key, object, dependencies);
+                call.answer(keyContent == null ? Replies.NULL : Reply.bulk(DumpWriter.write(keyContent.content())));
             } else {
                 call.answer(FailureReplies.of(outcome));
             }
@@ -48,48 +48,49 @@ final class DumpCommands {
     }
 
     void restore(Call call) {
-        Key key = supplies.arguments().key(call, 1);
+        Key key = dependencies.arguments().key(call, 1);
         RestoreOptions options = RestoreOptions.of(call.request());
-        long end = options.endOf(call.request(), supplies.expiryOptions().countedFrom(), Lifetime.PLAIN);
+        long expiry = options.expiryOf(call.request(), dependencies.expiryOptions().countedFrom(), Lifetime.PLAIN);
         Content content = DumpReader.read(call.request().at(3), limits);
-        if (content instanceof Content.Unserved(var what)) {
+        if (content instanceof Content.Unsupported(var description)) {
             call.answer(new Reply.Failure(
                     "NOTSUPPORTED",
-                    "the payload contains " + what + ", which the namespace "
-                    + supplies.namespaces().of(key).name()
+                    "the payload contains " + description + ", which the namespace "
+                    + dependencies.namespaces().of(key).name()
                     + " cannot store; see src/docs/commands.md for the reason. Nothing was written."));
             return;
         }
-        KeyContent carried = new KeyContent(content, end);
+        KeyContent keyContent = new KeyContent(content, expiry);
         if (options.replaces()) {
-            write(call, key, carried, null);
+            write(call, key, keyContent, null);
             return;
         }
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             if (!(outcome instanceof Outcome.Read(var object))) {
                 call.answer(FailureReplies.of(outcome));
-            } else if (supplies.typeOf(key, object) != null) {
+            } else if (dependencies.typeOf(key, object) != null) {
                 call.answer(BUSY);
             } else {
-                write(call, key, carried, object.past());
+                write(call, key, keyContent, object.past());
             }
         });
     }
 
     /// Writes the restored content. If it has already expired, the key is deleted or stays absent, as in Redis.
     ///
-    /// @param empty the causal history of the key when it was read and found absent; null to overwrite any value
-    private void write(Call call, Key key, KeyContent carried, @Nullable CausalPast empty) {
-        boolean hasEnded = carried.expiry() != Lifetime.PLAIN
-                && carried.expiry() <= supplies.expiryOptions().now();
-        if (!hasEnded) {
-            Replacement.write(
-                    call, supplies, new Replacement.Order(key, carried, empty), () -> call.answer(Replies.OK));
-        } else if (empty != null) {
+    /// @param pastWhenAbsent the causal history of the key when it was read and found absent; null to overwrite any
+    ///     value
+    private void write(Call call, Key key, KeyContent keyContent, @Nullable CausalPast pastWhenAbsent) {
+        boolean hasExpired = keyContent.expiry() != Lifetime.PLAIN
+                && keyContent.expiry() <= dependencies.expiryOptions().now();
+        if (!hasExpired) {
+            ContentWriter.write(
+                    call, dependencies, new ContentWriter.Target(key, keyContent, pastWhenAbsent), () -> call.answer(Replies.OK));
+        } else if (pastWhenAbsent != null) {
             call.answer(Replies.OK);
         } else {
             call.submit(
-                    supplies.put(key, new Mutation.Delete()),
+                    dependencies.newWrite(key, new Mutation.Delete()),
                     outcome ->
                             call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
         }

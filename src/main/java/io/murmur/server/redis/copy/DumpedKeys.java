@@ -8,7 +8,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +19,13 @@ public final class DumpedKeys {
     private DumpedKeys() {}
 
     /// Returns the key with all its concurrent values, or null if the key does not exist.
-    public static @Nullable DumpedKey of(Key key, StoredObject object, DataSupplies supplies) {
-        KeyContent held = KeyContent.of(key, object, supplies);
-        if (held == null) {
+    public static @Nullable DumpedKey of(Key key, StoredObject object, DataDependencies dependencies) {
+        KeyContent keyContent = KeyContent.of(key, object, dependencies);
+        if (keyContent == null) {
             return null;
         }
-        List<Value> siblings = held.content() instanceof Content.Text
-                ? supplies.visible(key, object).stream()
+        List<Value> siblings = keyContent.content() instanceof Content.Text
+                ? dependencies.visibleSiblings(key, object).stream()
                         .skip(1)
                         .map(Sibling::value)
                         .filter(Objects::nonNull)
@@ -33,8 +33,8 @@ public final class DumpedKeys {
                 : List.of();
         return new DumpedKey(
                 key,
-                held.expiry() == Lifetime.PLAIN ? DumpedKey.NEVER : held.expiry(),
-                Value.ofOwned(DumpWriter.write(held.content())),
+                keyContent.expiry() == Lifetime.PLAIN ? DumpedKey.NEVER : keyContent.expiry(),
+                Value.ofOwned(DumpWriter.write(keyContent.content())),
                 siblings);
     }
 }

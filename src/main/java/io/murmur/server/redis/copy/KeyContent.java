@@ -8,7 +8,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
 record KeyContent(Content content, long expiry) {
 
     /// Returns the content of a key as clients see it, or null if the key does not exist.
-    static @Nullable KeyContent of(Key key, StoredObject object, DataSupplies supplies) {
-        KeyType type = supplies.typeOf(key, object);
+    static @Nullable KeyContent of(Key key, StoredObject object, DataDependencies dependencies) {
+        KeyType type = dependencies.typeOf(key, object);
         if (type == null) {
             return null;
         }
-        long expiry = supplies.endOf(key, object);
-        long kept = expiry == Expiry.NEVER ? Lifetime.PLAIN : expiry;
+        long expiry = dependencies.expiryOf(key, object);
+        long lifetime = expiry == Expiry.NEVER ? Lifetime.PLAIN : expiry;
         if (type == KeyType.STRING) {
-            Value value = supplies.shown(key, object);
-            return value == null ? null : new KeyContent(new Content.Text(value), kept);
+            Value value = dependencies.visibleValue(key, object);
+            return value == null ? null : new KeyContent(new Content.Text(value), lifetime);
         }
-        TreeMap<Value, Value> held = new TreeMap<>();
-        CollectionView.of(object, type, supplies.expiryOptions().now()).forEach((name, element) -> {
+        TreeMap<Value, Value> elements = new TreeMap<>();
+        CollectionView.of(object, type, dependencies.expiryOptions().now()).forEach((name, element) -> {
             Value value = element.value();
-            held.put(name, value == null ? Value.EMPTY : value);
+            elements.put(name, value == null ? Value.EMPTY : value);
         });
-        return new KeyContent(new Content.Elements(type, held), kept);
+        return new KeyContent(new Content.Elements(type, elements), lifetime);
     }
 }

@@ -13,31 +13,31 @@ import io.murmur.server.redis.command.CommandRegistry;
 /// whole value.
 final class BitCommands {
 
-    private static final long PLACE_MAX = (1L << 32) - 1;
+    private static final long OFFSET_MAX = (1L << 32) - 1;
     private static final Reply ONE = Reply.number(1);
     private static final Reply NONE = Reply.number(-1);
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
 
-    BitCommands(DataSupplies supplies) {
-        this.supplies = supplies;
+    BitCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     /// Registers the handlers of these commands in `registry`.
-    void writeInto(CommandRegistry registry) {
+    void registerIn(CommandRegistry registry) {
         registry.serve("GETBIT", this::get).serve("BITCOUNT", this::count).serve("BITPOS", this::find);
     }
 
     private void get(Call call) {
-        long place = placeIn(call.request());
-        supplies.readValue(call, value -> value != null && Bits.isSet(value.bytes(), place) ? ONE : Replies.ZERO);
+        long offset = parseOffset(call.request());
+        dependencies.readValue(call, value -> value != null && Bits.isSet(value.bytes(), offset) ? ONE : Replies.ZERO);
     }
 
-    private static long placeIn(Request request) {
+    private static long parseOffset(Request request) {
         try {
-            long place = request.number(2);
-            if (place >= 0 && place <= PLACE_MAX) {
-                return place;
+            long offset = request.number(2);
+            if (offset >= 0 && offset <= OFFSET_MAX) {
+                return offset;
             }
         } catch (CommandError _) {
             // Redis uses the same error message for an offset that is not a number and for one that is out of range.
@@ -47,9 +47,9 @@ final class BitCommands {
 
     private void count(Call call) {
         BitRange range = BitRange.ofCount(call.request());
-        supplies.readValue(call, value -> {
+        dependencies.readValue(call, value -> {
             int length = value == null ? 0 : value.length();
-            return value == null || range.isTurned()
+            return value == null || range.isInverted()
                     ? Replies.ZERO
                     : Reply.number(Bits.count(value.bytes(), range.from(length), range.to(length)));
         });
@@ -64,15 +64,15 @@ final class BitCommands {
             throw new CommandError("The bit argument must be 1 or 0.");
         }
         BitRange range = BitRange.ofSearch(request);
-        supplies.readValue(call, value -> {
+        dependencies.readValue(call, value -> {
             if (value == null) {
                 return bit == 0 ? Replies.ZERO : NONE;
             }
             long from = range.from(value.length());
             long to = range.to(value.length());
             long found = Bits.find(value.bytes(), bit == 1, from, to);
-            boolean isBehind = found < 0 && bit == 0 && from < to && !range.hasEnd();
-            return Reply.number(isBehind ? to : found);
+            boolean isPastEnd = found < 0 && bit == 0 && from < to && !range.hasEnd();
+            return Reply.number(isPastEnd ? to : found);
         });
     }
 }

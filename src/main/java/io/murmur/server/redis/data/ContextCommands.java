@@ -32,42 +32,42 @@ import org.jspecify.annotations.Nullable;
 /// retry could have its write executed twice.
 final class ContextCommands {
 
-    private final DataSupplies supplies;
-    private final RequestLevels levels;
+    private final DataDependencies dependencies;
+    private final RequestQuorums levels;
 
-    ContextCommands(DataSupplies supplies, ShownClusterCache cluster) {
-        this.supplies = supplies;
-        this.levels = new RequestLevels(supplies.namespaces(), cluster);
+    ContextCommands(DataDependencies dependencies, ShownClusterCache cluster) {
+        this.dependencies = dependencies;
+        this.levels = new RequestQuorums(dependencies.namespaces(), cluster);
     }
 
     void get(Call call) {
         Request request = call.request();
-        Key key = supplies.arguments().key(call, 1);
+        Key key = dependencies.arguments().key(call, 1);
         int readQuorum = 0;
         boolean isWeak = request.size() == 5 && request.is(4, "WEAK");
         if ((request.size() == 4 || isWeak) && request.is(2, "R")) {
             readQuorum = request.number(3, 1, levels.max());
-            levels.requireMeeting(key, readQuorum, isWeak);
+            levels.checkReadQuorum(key, readQuorum, isWeak);
         } else if (request.size() != 2) {
             throw Arguments.syntaxError();
         }
-        call.submit(new ClientOperation.Get(key, readQuorum), outcome -> call.answer(shown(key, outcome)));
+        call.submit(new ClientOperation.Get(key, readQuorum), outcome -> call.answer(valuesAndContext(key, outcome)));
     }
 
-    private Reply shown(Key key, Outcome outcome) {
+    private Reply valuesAndContext(Key key, Outcome outcome) {
         if (!(outcome instanceof Outcome.Read(var object))) {
             return FailureReplies.of(outcome);
         }
         List<Reply> values = new ArrayList<>();
-        for (Sibling sibling : supplies.visible(key, object)) {
+        for (Sibling sibling : dependencies.visibleSiblings(key, object)) {
             Value value = sibling.value();
             if (value != null) {
                 values.add(Reply.bulk(value.bytes()));
             }
         }
-        return Reply.pairs(
+        return Reply.map(
                 Reply.bulk("values"),
-                new Reply.Listing(values),
+                new Reply.Array(values),
                 Reply.bulk("context"),
                 Reply.bulk(ContextToken.encode(key, object.past())));
     }
@@ -81,23 +81,23 @@ final class ContextCommands {
     }
 
     private void write(Call call, @Nullable Value value, int optionsFrom) {
-        Key key = supplies.arguments().key(call, 1);
+        Key key = dependencies.arguments().key(call, 1);
         Options options = new Options(key, call.request(), optionsFrom, value != null);
         if (options.isForeign) {
             call.answer(FailureReplies.of(Failure.FOREIGN_CONTEXT));
             return;
         }
         if (options.writeQuorum > 0) {
-            levels.requireSuperseding(key, options.writeQuorum, options.isWeak);
+            levels.checkWriteQuorum(key, options.writeQuorum, options.isWeak);
         }
         OperationId id = options.id;
-        AttemptCount tries = id == null ? AttemptCount.ONLY : options.isFirst ? AttemptCount.FIRST : AttemptCount.AGAIN;
+        AttemptCount attempt = id == null ? AttemptCount.ONLY : options.isFirst ? AttemptCount.FIRST : AttemptCount.AGAIN;
         var write = new ClientOperation.Put(
                 key,
-                Mutation.of(value, options.end),
+                Mutation.of(value, options.expiry),
                 options.past,
-                id == null ? supplies.ids().next() : id,
-                tries,
+                id == null ? dependencies.ids().next() : id,
+                attempt,
                 options.writeQuorum);
         call.submit(
                 write,
@@ -118,7 +118,7 @@ final class ContextCommands {
         private boolean isForeign;
         private boolean isWeak;
         private int writeQuorum;
-        private long end = Lifetime.PLAIN;
+        private long expiry = Lifetime.PLAIN;
 
         Options(Key key, Request request, int from, boolean mayExpire) {
             int at = from;
@@ -149,9 +149,9 @@ final class ContextCommands {
                 id = parseId(request.text(at + 1));
             } else if (request.is(at, "W") && writeQuorum == 0) {
                 writeQuorum = request.number(at + 1, 1, levels.max());
-            } else if ((request.is(at, "EX") || request.is(at, "PX")) && mayExpire && end == Lifetime.PLAIN) {
+            } else if ((request.is(at, "EX") || request.is(at, "PX")) && mayExpire && expiry == Lifetime.PLAIN) {
                 ExpiryOptions.Unit unit = request.is(at, "EX") ? ExpiryOptions.Unit.EX : ExpiryOptions.Unit.PX;
-                end = supplies.expiryOptions().ofWrite(request, at + 1, unit);
+                expiry = dependencies.expiryOptions().parseForWrite(request, at + 1, unit);
             } else {
                 throw Arguments.syntaxError();
             }

@@ -41,10 +41,10 @@ public final class ContextToken {
     /// @throws MalformedBytes if the token is invalid
     static @Nullable CausalPast decode(Key key, byte[] token) {
         BytesReader in = FORMAT.read(token);
-        boolean isOfKey = in.i64() == key.hash();
+        boolean matchesKey = in.i64() == key.hash();
         VersionVector context = VersionVector.readFrom(in);
         Totals totals = in.isAtEnd() ? Totals.EMPTY : Totals.readFrom(in);
         in.expectEnd();
-        return isOfKey ? CausalPast.said(context, totals) : null;
+        return matchesKey ? CausalPast.validated(context, totals) : null;
     }
 }

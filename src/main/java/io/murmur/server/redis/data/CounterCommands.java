@@ -10,10 +10,10 @@ import io.murmur.server.redis.command.Call;
 /// increments add up, even if they were made on different sides of a network partition.
 final class CounterCommands {
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
 
-    CounterCommands(DataSupplies supplies) {
-        this.supplies = supplies;
+    CounterCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     void increment(Call call) {
@@ -38,7 +38,7 @@ final class CounterCommands {
 
     private void add(Call call, long amount) {
         call.submit(
-                supplies.put(supplies.arguments().key(call, 1), new CounterAdd(amount)),
+                dependencies.newWrite(dependencies.arguments().key(call, 1), new CounterAdd(amount)),
                 outcome -> call.answer(
                         outcome instanceof Outcome.Written written
                                 ? Reply.number(written.number())

@@ -23,24 +23,24 @@ import java.util.function.LongUnaryOperator;
 /// supersedes a value. If expiries are concurrent, the latest expiry time wins.
 final class ExpiryCommands {
 
-    private static final Reply CONDITIONS = new Reply.Failure(
+    private static final Reply CONDITIONS_UNSUPPORTED = new Reply.Failure(
             "NOTSUPPORTED",
             "NX, XX, GT and LT need a key of a namespace with protocol = raft or paxos, because other replicas may"
             + " see a different expiry time. Here the latest of concurrent expiry times wins. Nothing was written.");
 
     private static final Reply NO_KEY = Reply.number(-2);
-    private static final Reply NO_END = Reply.number(-1);
+    private static final Reply NO_EXPIRY = Reply.number(-1);
     private static final Reply ONE = Reply.number(1);
     private static final long MILLIS_PER_SECOND = 1_000;
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
     private final Arguments arguments;
     private final ExpiryOptions expiryOptions;
 
-    ExpiryCommands(DataSupplies supplies) {
-        this.supplies = supplies;
-        this.arguments = supplies.arguments();
-        this.expiryOptions = supplies.expiryOptions();
+    ExpiryCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.arguments = dependencies.arguments();
+        this.expiryOptions = dependencies.expiryOptions();
     }
 
     void expire(Call call) {
@@ -65,13 +65,13 @@ final class ExpiryCommands {
         if (request.size() > 3) {
             call.answer(
                     isCondition(request, 3)
-                            ? supplies.withNamespace(CONDITIONS, request, 1)
+                            ? dependencies.withNamespace(CONDITIONS_UNSUPPORTED, request, 1)
                             : Reply.error("Unsupported option " + request.text(3)));
             return;
         }
-        long end = expiryOptions.at(request, 2, unit);
+        long expiry = expiryOptions.parse(request, 2, unit);
         call.submit(
-                put(arguments.key(call, 1), expiryOptions.isPast(end, unit) ? Lifetime.PLAIN : end),
+                newExpiryWrite(arguments.key(call, 1), expiryOptions.isPast(expiry, unit) ? Lifetime.PLAIN : expiry),
                 outcome -> call.answer(replyTo(outcome)));
     }
 
@@ -92,21 +92,21 @@ final class ExpiryCommands {
 
     /// Creates the operation that sets the expiry time of a key. With [Lifetime#PLAIN], the operation deletes the
     /// key.
-    private ClientOperation put(Key key, long end) {
-        return supplies.put(key, Mutation.of(null, end));
+    private ClientOperation newExpiryWrite(Key key, long expiry) {
+        return dependencies.newWrite(key, Mutation.of(null, expiry));
     }
 
     /// Implements `PERSIST`. A read determines the reply, and the write that follows removes the expiry time.
     void persist(Call call) {
         Key key = arguments.key(call, 1);
-        Both both = new Both(call);
+        ReadThenWrite steps = new ReadThenWrite(call);
         call.submit(
                 new ClientOperation.Get(key, 0),
-                outcome -> both.read(outcome, object -> {
-                    long end = supplies.endOf(key, object);
-                    return end == Expiry.NEVER || end == Lifetime.PLAIN ? Replies.ZERO : ONE;
+                outcome -> steps.onRead(outcome, object -> {
+                    long expiry = dependencies.expiryOf(key, object);
+                    return expiry == Expiry.NEVER || expiry == Lifetime.PLAIN ? Replies.ZERO : ONE;
                 }));
-        call.submit(put(key, Lifetime.ENDLESS), both::written);
+        call.submit(newExpiryWrite(key, Lifetime.ENDLESS), steps::written);
     }
 
     /// Implements `GETEX`. Sets the expiry time only after a read has found a value to return.
@@ -114,50 +114,50 @@ final class ExpiryCommands {
         Request request = call.request();
         Key key = arguments.key(call, 1);
         boolean persists = request.size() == 3 && request.is(2, "PERSIST");
-        long end = request.size() == 2 ? Lifetime.KEPT : persists ? Lifetime.ENDLESS : endOf(request);
+        long expiry = request.size() == 2 ? Lifetime.KEPT : persists ? Lifetime.ENDLESS : parseExpiry(request);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            Both both = new Both(call);
-            if (outcome instanceof Outcome.Read(var object) && supplies.isCollection(key, object)) {
+            ReadThenWrite steps = new ReadThenWrite(call);
+            if (outcome instanceof Outcome.Read(var object) && dependencies.isCollection(key, object)) {
                 call.answer(FailureReplies.of(Failure.WRONG_TYPE));
                 return;
             }
-            both.read(outcome, object -> value(key, object));
-            if (both.showed && end != Lifetime.KEPT) {
-                call.submit(put(key, end), both::written);
+            steps.onRead(outcome, object -> value(key, object));
+            if (steps.keyExisted && expiry != Lifetime.KEPT) {
+                call.submit(newExpiryWrite(key, expiry), steps::written);
             } else {
-                call.answer(both.reply);
+                call.answer(steps.reply);
             }
         });
     }
 
-    private long endOf(Request request) {
+    private long parseExpiry(Request request) {
         ExpiryOptions.Unit unit = request.size() == 4 ? ExpiryOptions.unitAt(request, 2) : null;
         if (unit == null) {
             throw Arguments.syntaxError();
         }
-        return expiryOptions.ofWrite(request, 3, unit);
+        return expiryOptions.parseForWrite(request, 3, unit);
     }
 
     private Reply value(Key key, StoredObject object) {
-        List<Sibling> visible = supplies.visible(key, object);
+        List<Sibling> visible = dependencies.visibleSiblings(key, object);
         var value = visible.isEmpty() ? null : visible.getFirst().value();
         return value == null ? Replies.NULL : Reply.bulk(value.bytes());
     }
 
     void ttl(Call call) {
-        tell(call, end -> inSeconds(expiryOptions.millisUntil(end)));
+        replyWithExpiry(call, expiry -> inSeconds(expiryOptions.millisUntil(expiry)));
     }
 
     void pttl(Call call) {
-        tell(call, expiryOptions::millisUntil);
+        replyWithExpiry(call, expiryOptions::millisUntil);
     }
 
     void expireTime(Call call) {
-        tell(call, ExpiryCommands::inSeconds);
+        replyWithExpiry(call, ExpiryCommands::inSeconds);
     }
 
     void pexpireTime(Call call) {
-        tell(call, end -> end);
+        replyWithExpiry(call, expiry -> expiry);
     }
 
     /// Converts milliseconds to the nearest whole second, as Redis does.
@@ -165,45 +165,45 @@ final class ExpiryCommands {
         return (millis + MILLIS_PER_SECOND / 2) / MILLIS_PER_SECOND;
     }
 
-    /// Reads the expiry time of the key, and replies with the result of `words`. Replies with -2 if the key does not
+    /// Reads the expiry time of the key, and replies with the result of `convert`. Replies with -2 if the key does not
     /// exist, and with -1 if it does not expire.
-    private void tell(Call call, LongUnaryOperator words) {
+    private void replyWithExpiry(Call call, LongUnaryOperator convert) {
         Key key = arguments.key(call, 1);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             if (!(outcome instanceof Outcome.Read(var object))) {
                 call.answer(FailureReplies.of(outcome));
                 return;
             }
-            long end = supplies.endOf(key, object);
+            long expiry = dependencies.expiryOf(key, object);
             call.answer(
-                    end == Lifetime.PLAIN
+                    expiry == Lifetime.PLAIN
                             ? NO_KEY
-                            : end == Expiry.NEVER ? NO_END : Reply.number(Math.max(0, words.applyAsLong(end))));
+                            : expiry == Expiry.NEVER ? NO_EXPIRY : Reply.number(Math.max(0, convert.applyAsLong(expiry))));
         });
     }
 
     /// Combines the outcomes of a read and of the write that follows it into one reply.
-    private final class Both {
+    private final class ReadThenWrite {
 
         private final Call call;
         private Reply reply = Replies.NULL;
-        private boolean failed;
-        private boolean showed;
+        private boolean readFailed;
+        private boolean keyExisted;
 
-        Both(Call call) {
+        ReadThenWrite(Call call) {
             this.call = call;
         }
 
-        private interface OfObject {
+        private interface ObjectToReply {
             Reply reply(StoredObject object);
         }
 
-        void read(Outcome outcome, OfObject found) {
+        void onRead(Outcome outcome, ObjectToReply toReply) {
             if (outcome instanceof Outcome.Read(var object)) {
-                reply = found.reply(object);
-                showed = object.isAliveAt(expiryOptions.now());
+                reply = toReply.reply(object);
+                keyExisted = object.isAliveAt(expiryOptions.now());
             } else {
-                failed = true;
+                readFailed = true;
                 reply = FailureReplies.of(outcome);
             }
         }
@@ -211,12 +211,12 @@ final class ExpiryCommands {
         /// Replies when the write has finished. The replica that coordinates the write may lack the value that the
         /// read returned. In that case nothing was written, and the client is told to retry.
         void written(Outcome outcome) {
-            if (isAbsent(outcome) && showed) {
+            if (isAbsent(outcome) && keyExisted) {
                 call.answer(FailureReplies.of(Failure.TRY_AGAIN));
             } else if (isAbsent(outcome)) {
                 call.answer(reply);
             } else if (outcome instanceof Outcome.Written) {
-                call.answer(failed ? FailureReplies.ofSome() : reply);
+                call.answer(readFailed ? FailureReplies.partlyWritten() : reply);
             } else {
                 call.answer(FailureReplies.of(outcome));
             }

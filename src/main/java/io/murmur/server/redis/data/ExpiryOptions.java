@@ -27,11 +27,11 @@ public record ExpiryOptions(ClusterView cluster) {
         PXAT(1, false);
 
         private final long millis;
-        private final boolean isFromNow;
+        private final boolean isRelative;
 
-        Unit(long millis, boolean isFromNow) {
+        Unit(long millis, boolean isRelative) {
             this.millis = millis;
-            this.isFromNow = isFromNow;
+            this.isRelative = isRelative;
         }
     }
 
@@ -56,25 +56,25 @@ public record ExpiryOptions(ClusterView cluster) {
         return cluster.latestMillis();
     }
 
-    /// Returns the milliseconds until `end`, as `PTTL` reports them, or 0 if that time has passed.
-    long millisUntil(long end) {
-        return Math.max(0, end - countedFrom());
+    /// Returns the milliseconds until `expiry`, as `PTTL` reports them, or 0 if that time has passed.
+    long millisUntil(long expiry) {
+        return Math.max(0, expiry - countedFrom());
     }
 
     /// Returns whether an expiry time is in the past.
     ///
     /// @param unit the option with which the client specified the time
-    boolean isPast(long end, Unit unit) {
-        return end <= (unit.isFromNow ? countedFrom() : now());
+    boolean isPast(long expiry, Unit unit) {
+        return expiry <= (unit.isRelative ? countedFrom() : now());
     }
 
     /// Parses the expiry time at argument `index`, and returns it in milliseconds since 1970. The result may be in
     /// the past, or even negative.
     ///
     /// @throws CommandError if the argument is not a number or is out of range
-    long at(Request request, int index, Unit unit) {
+    long parse(Request request, int index, Unit unit) {
         long number = request.number(index);
-        long from = unit.isFromNow ? countedFrom() : 0;
+        long from = unit.isRelative ? countedFrom() : 0;
         if (number > (Long.MAX_VALUE - 1 - from) / unit.millis || number < -(Long.MAX_VALUE / unit.millis)) {
             throw invalid(request);
         }
@@ -83,11 +83,11 @@ public record ExpiryOptions(ClusterView cluster) {
 
     /// Parses the expiry time of a write such as `SET`, and returns it in milliseconds since 1970. As in Redis, the
     /// argument must be positive.
-    long ofWrite(Request request, int index, Unit unit) {
+    long parseForWrite(Request request, int index, Unit unit) {
         if (request.number(index) <= 0) {
             throw invalid(request);
         }
-        return Math.max(Lifetime.PLAIN + 1, at(request, index, unit));
+        return Math.max(Lifetime.PLAIN + 1, parse(request, index, unit));
     }
 
     private static CommandError invalid(Request request) {

@@ -36,7 +36,7 @@ public final class FailureReplies {
     private static final Reply TOO_MANY_ELEMENTS = reply(
             "TOOMANYELEMENTS",
             "the key would have more elements than murmur.replica.elements-max; spread them over several keys");
-    private static final Reply SOME = reply(
+    private static final Reply PARTLY_WRITTEN = reply(
             "UNKNOWN", "some of the keys may have been written and some may not; writing all of them again is safe");
     private static final Reply UNEXPECTED = Reply.error("internal error: the outcome does not fit the operation");
 
@@ -68,11 +68,11 @@ public final class FailureReplies {
     }
 
     /// Returns the error reply for a command in which some writes failed and others succeeded.
-    static Reply ofSome() {
-        return SOME;
+    static Reply partlyWritten() {
+        return PARTLY_WRITTEN;
     }
 
-    private static Reply reply(String code, String sentence) {
-        return new Reply.Failure(code, sentence);
+    private static Reply reply(String code, String message) {
+        return new Reply.Failure(code, message);
     }
 }

@@ -16,7 +16,7 @@ final class Footprint {
     private static final int EVENT_BYTES = 26;
     /// A placeholder for the origin of an object. Any origin will do, because all origins have the same encoded
     /// length.
-    private static final Provenance ANY_ARRIVAL = new Provenance(Provenance.Way.WRITTEN, 1L << 41);
+    private static final Provenance ANY_PROVENANCE = new Provenance(Provenance.Source.WRITTEN, 1L << 41);
 
     private Footprint() {}
 
@@ -24,7 +24,7 @@ final class Footprint {
     static long bytesOf(Key key, StoredObject object) {
         long rows = 2L * (PREFIX_BYTES + key.length())
                 + object.encoded().length
-                + IndexRow.of(object, ANY_ARRIVAL).encode().length;
+                + IndexRow.of(object, ANY_PROVENANCE).encode().length;
         return rows + object.siblings().size() * (long) (EVENT_BYTES + key.length());
     }
 }

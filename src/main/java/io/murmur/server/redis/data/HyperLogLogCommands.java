@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 /// implements them for `raft` and `paxos` keys.
 final class HyperLogLogCommands {
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
 
-    HyperLogLogCommands(DataSupplies supplies) {
-        this.supplies = supplies;
+    HyperLogLogCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     /// Registers the handlers of these commands in `registry`.
-    void writeInto(CommandRegistry registry) {
+    void registerIn(CommandRegistry registry) {
         registry.serve("PFADD", this::add).serve("PFCOUNT", this::count).serveAfterEarlier("PFMERGE", this::merge);
     }
 
@@ -39,7 +39,7 @@ final class HyperLogLogCommands {
         for (int i = 2; i < request.size(); i++) {
             elements.add(request.at(i));
         }
-        unite(call, HyperLogLog.ofElements(elements), written -> Reply.number(written.number()));
+        mergeIntoKey(call, HyperLogLog.ofElements(elements), written -> Reply.number(written.number()));
     }
 
     private void count(Call call) {
@@ -50,20 +50,20 @@ final class HyperLogLogCommands {
     /// not have to be read.
     private void merge(Call call) {
         if (call.request().size() == 2) {
-            unite(call, HyperLogLog.EMPTY, _ -> Replies.OK);
+            mergeIntoKey(call, HyperLogLog.EMPTY, _ -> Replies.OK);
         } else {
-            readAll(call, 2, all -> unite(call, HyperLogLog.union(all), _ -> Replies.OK));
+            readAll(call, 2, all -> mergeIntoKey(call, HyperLogLog.union(all), _ -> Replies.OK));
         }
     }
 
-    /// Merges the registers of `seen` into the key at argument 1.
-    private void unite(Call call, HyperLogLog seen, Function<Outcome.Written, Reply> answer) {
-        Key key = supplies.arguments().key(call, 1);
+    /// Merges the registers of `sketch` into the key at argument 1.
+    private void mergeIntoKey(Call call, HyperLogLog sketch, Function<Outcome.Written, Reply> toReply) {
+        Key key = dependencies.arguments().key(call, 1);
         call.submit(
-                supplies.put(key, new HyperLogLogAdd(seen)),
+                dependencies.newWrite(key, new HyperLogLogAdd(sketch)),
                 outcome -> call.answer(
                         outcome instanceof Outcome.Written written
-                                ? answer.apply(written)
+                                ? toReply.apply(written)
                                 : FailureReplies.of(outcome)));
     }
 
@@ -73,46 +73,46 @@ final class HyperLogLogCommands {
         Request request = call.request();
         List<Key> keys = new ArrayList<>(request.size() - from);
         for (int i = from; i < request.size(); i++) {
-            keys.add(supplies.arguments().key(call, i));
+            keys.add(dependencies.arguments().key(call, i));
         }
-        Gathering gathering = new Gathering(call, keys.size(), then);
+        ReadCollector collector = new ReadCollector(call, keys.size(), then);
         for (Key key : keys) {
-            call.submit(new ClientOperation.Get(key, 0), outcome -> gathering.add(key, outcome));
+            call.submit(new ClientOperation.Get(key, 0), outcome -> collector.add(key, outcome));
         }
     }
 
     /// Collects the HyperLogLogs of all keys of one command, and passes them on when every read has finished. If a
     /// read failed, replies with the first error instead.
-    private final class Gathering {
+    private final class ReadCollector {
 
         private final Call call;
         private final Consumer<List<HyperLogLog>> then;
         private final List<HyperLogLog> all = new ArrayList<>();
         private @Nullable Reply failed;
-        private int waiting;
+        private int pending;
 
-        Gathering(Call call, int count, Consumer<List<HyperLogLog>> then) {
+        ReadCollector(Call call, int count, Consumer<List<HyperLogLog>> then) {
             this.call = call;
             this.then = then;
-            this.waiting = count;
+            this.pending = count;
         }
 
         void add(Key key, Outcome outcome) {
             if (outcome instanceof Outcome.Read(var object)) {
-                HyperLogLog seen = HyperLogLogView.of(
+                HyperLogLog sketch = HyperLogLogView.of(
                         object,
-                        supplies.namespaces().of(key).conflict(),
-                        supplies.expiryOptions().now());
-                if (seen == null) {
+                        dependencies.namespaces().of(key).conflict(),
+                        dependencies.expiryOptions().now());
+                if (sketch == null) {
                     fail(FailureReplies.of(Failure.WRONG_TYPE));
                 } else {
-                    all.add(seen);
+                    all.add(sketch);
                 }
             } else {
                 fail(FailureReplies.of(outcome));
             }
-            waiting--;
-            if (waiting == 0) {
+            pending--;
+            if (pending == 0) {
                 if (failed == null) {
                     then.accept(all);
                 } else {

@@ -17,22 +17,22 @@ import java.util.function.BiFunction;
 final class ObjectCommands {
 
     private static final int KEY_AT = 2;
-    private static final Reply AS_IT_CAME = Reply.bulk("raw");
-    private static final Reply IN_ONE_ROW = Reply.bulk("listpack");
+    private static final Reply STRING_ENCODING = Reply.bulk("raw");
+    private static final Reply COLLECTION_ENCODING = Reply.bulk("listpack");
     private static final Reply ONE = Reply.number(1);
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
 
-    ObjectCommands(DataSupplies supplies) {
-        this.supplies = supplies;
+    ObjectCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     /// Registers the handlers of these commands in `registry`.
-    void writeInto(CommandRegistry registry) {
+    void registerIn(CommandRegistry registry) {
         registry.serve(
                         "OBJECT ENCODING",
-                        call -> look(call, (type, _) -> type == KeyType.STRING ? AS_IT_CAME : IN_ONE_ROW))
-                .serve("OBJECT REFCOUNT", call -> look(call, (_, _) -> ONE))
+                        call -> inspect(call, (type, _) -> type == KeyType.STRING ? STRING_ENCODING : COLLECTION_ENCODING))
+                .serve("OBJECT REFCOUNT", call -> inspect(call, (_, _) -> ONE))
                 .serve("MEMORY USAGE", this::usage);
     }
 
@@ -45,17 +45,17 @@ final class ObjectCommands {
         if (hasSamples) {
             request.number(4, 0, Integer.MAX_VALUE);
         }
-        Key key = supplies.arguments().key(call, KEY_AT);
-        look(call, (_, object) -> Reply.number(Footprint.bytesOf(key, object)));
+        Key key = dependencies.arguments().key(call, KEY_AT);
+        inspect(call, (_, object) -> Reply.number(Footprint.bytesOf(key, object)));
     }
 
-    /// Reads the key and replies with the result of `shown`, or with null if the key does not exist.
-    private void look(Call call, BiFunction<KeyType, StoredObject, Reply> shown) {
-        Key key = supplies.arguments().key(call, KEY_AT);
+    /// Reads the key and replies with the result of `toReply`, or with null if the key does not exist.
+    private void inspect(Call call, BiFunction<KeyType, StoredObject, Reply> toReply) {
+        Key key = dependencies.arguments().key(call, KEY_AT);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             if (outcome instanceof Outcome.Read(var object)) {
-                KeyType type = supplies.typeOf(key, object);
-                call.answer(type == null ? Replies.NULL : shown.apply(type, object));
+                KeyType type = dependencies.typeOf(key, object);
+                call.answer(type == null ? Replies.NULL : toReply.apply(type, object));
             } else {
                 call.answer(FailureReplies.of(outcome));
             }

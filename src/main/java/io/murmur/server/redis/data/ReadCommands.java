@@ -21,49 +21,49 @@ import org.jspecify.annotations.Nullable;
 public final class ReadCommands {
 
     private static final Reply FOUND = Reply.number(1);
-    private static final Reply NOTHING = Reply.bulk("");
+    private static final Reply EMPTY_STRING = Reply.bulk("");
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
 
-    ReadCommands(DataSupplies supplies) {
-        this.supplies = supplies;
+    ReadCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     void get(Call call) {
-        supplies.readValue(call, ReadCommands::bulk);
+        dependencies.readValue(call, ReadCommands::bulk);
     }
 
     void strlen(Call call) {
-        supplies.readValue(call, value -> value == null ? Replies.ZERO : Reply.number(value.length()));
+        dependencies.readValue(call, value -> value == null ? Replies.ZERO : Reply.number(value.length()));
     }
 
     /// Implements `GETRANGE`. Both offsets are inclusive, and negative offsets count from the end.
     void range(Call call) {
         long first = call.request().number(2);
         long last = call.request().number(3);
-        supplies.readValue(call, value -> value == null ? NOTHING : Reply.bulk(part(value.bytes(), first, last)));
+        dependencies.readValue(call, value -> value == null ? EMPTY_STRING : Reply.bulk(slice(value.bytes(), first, last)));
     }
 
-    private static byte[] part(byte[] bytes, long first, long last) {
+    private static byte[] slice(byte[] bytes, long first, long last) {
         long from = Math.max(0, first < 0 ? bytes.length + first : first);
         // As in Redis, an offset before the start of the value means the start, unless the range is reversed.
-        boolean isTurned = first < 0 && last < 0 && first > last;
+        boolean isReversed = first < 0 && last < 0 && first > last;
         long to = 1 + Math.min(bytes.length - 1, Math.max(0, last < 0 ? bytes.length + last : last));
-        return isTurned || from >= to ? new byte[0] : Arrays.copyOfRange(bytes, (int) from, (int) to);
+        return isReversed || from >= to ? new byte[0] : Arrays.copyOfRange(bytes, (int) from, (int) to);
     }
 
     void type(Call call) {
-        Key key = supplies.arguments().key(call, 1);
+        Key key = dependencies.arguments().key(call, 1);
         call.submit(
                 new ClientOperation.Get(key, 0),
                 outcome -> call.answer(
                         outcome instanceof Outcome.Read(var object)
-                                ? new Reply.Simple(wordOf(supplies.typeOf(key, object)))
+                                ? new Reply.Simple(typeName(dependencies.typeOf(key, object)))
                                 : FailureReplies.of(outcome)));
     }
 
     /// Returns the name that `TYPE` reports for a type.
-    public static String wordOf(@Nullable KeyType type) {
+    public static String typeName(@Nullable KeyType type) {
         return switch (type) {
             case null -> "none";
             case STRING -> "string";
@@ -74,20 +74,20 @@ public final class ReadCommands {
     }
 
     void mget(Call call) {
-        many(
+        readAll(
                 call,
-                (key, object) -> supplies.isCollection(key, object) ? Replies.NULL : bulk(supplies.shown(key, object)),
-                Reply.Listing::new);
+                (key, object) -> dependencies.isCollection(key, object) ? Replies.NULL : bulk(dependencies.visibleValue(key, object)),
+                Reply.Array::new);
     }
 
     void exists(Call call) {
-        many(
+        readAll(
                 call,
-                (key, object) -> supplies.typeOf(key, object) == null ? Replies.ZERO : FOUND,
+                (key, object) -> dependencies.typeOf(key, object) == null ? Replies.ZERO : FOUND,
                 replies -> Reply.number(replies.stream().filter(FOUND::equals).count()));
     }
 
-    private interface OfObject {
+    private interface ObjectToReply {
         Reply reply(Key key, StoredObject object);
     }
 
@@ -97,48 +97,48 @@ public final class ReadCommands {
 
     /// Reads every key of the request, and replies when all reads have finished.
     ///
-    /// @param each converts one key to a reply
-    /// @param together combines the replies of all keys
-    private void many(Call call, OfObject each, Function<List<Reply>, Reply> together) {
-        Gathering gathering = new Gathering(call, each, call.request().size() - 1, together);
-        Key[] keys = new Key[gathering.waiting];
+    /// @param toReply converts one key to a reply
+    /// @param combine combines the replies of all keys
+    private void readAll(Call call, ObjectToReply toReply, Function<List<Reply>, Reply> combine) {
+        ReadCollector collector = new ReadCollector(call, toReply, call.request().size() - 1, combine);
+        Key[] keys = new Key[collector.pending];
         for (int i = 0; i < keys.length; i++) {
-            keys[i] = supplies.arguments().key(call, i + 1);
+            keys[i] = dependencies.arguments().key(call, i + 1);
         }
         for (int i = 0; i < keys.length; i++) {
             int index = i;
-            call.submit(new ClientOperation.Get(keys[i], 0), outcome -> gathering.add(index, keys[index], outcome));
+            call.submit(new ClientOperation.Get(keys[i], 0), outcome -> collector.add(index, keys[index], outcome));
         }
     }
 
     /// Collects the values of all keys of one command, and replies when every read has finished. If a read failed,
     /// the reply is the first error.
-    private static final class Gathering {
+    private static final class ReadCollector {
 
         private final Call call;
-        private final OfObject each;
+        private final ObjectToReply toReply;
         private final Reply[] replies;
-        private final Function<List<Reply>, Reply> together;
+        private final Function<List<Reply>, Reply> combine;
         private @Nullable Outcome failed;
-        private int waiting;
+        private int pending;
 
-        Gathering(Call call, OfObject each, int count, Function<List<Reply>, Reply> together) {
+        ReadCollector(Call call, ObjectToReply toReply, int count, Function<List<Reply>, Reply> combine) {
             this.call = call;
-            this.each = each;
+            this.toReply = toReply;
             this.replies = new Reply[count];
-            this.together = together;
-            this.waiting = count;
+            this.combine = combine;
+            this.pending = count;
         }
 
         void add(int index, Key key, Outcome outcome) {
             if (outcome instanceof Outcome.Read(var object)) {
-                replies[index] = each.reply(key, object);
+                replies[index] = toReply.reply(key, object);
             } else if (failed == null) {
                 failed = outcome;
             }
-            waiting--;
-            if (waiting == 0) {
-                call.answer(failed == null ? together.apply(Arrays.asList(replies)) : FailureReplies.of(failed));
+            pending--;
+            if (pending == 0) {
+                call.answer(failed == null ? combine.apply(Arrays.asList(replies)) : FailureReplies.of(failed));
             }
         }
     }

@@ -33,21 +33,21 @@ final class WaitCommand {
 
     /// Registers both commands. They start only after all earlier commands have their replies, because they report on
     /// the writes of those commands.
-    void writeInto(CommandRegistry registry) {
-        registry.serveAfterEarlier("WAIT", call -> begin(call, 1, WaitCommand::others))
-                .serveAfterEarlier("WAITAOF", this::beginSynced);
+    void registerIn(CommandRegistry registry) {
+        registry.serveAfterEarlier("WAIT", call -> begin(call, 1, WaitCommand::replyWithoutPrimary))
+                .serveAfterEarlier("WAITAOF", this::waitAof);
     }
 
-    private static Reply others(int holding) {
+    private static Reply replyWithoutPrimary(int holding) {
         return Reply.number(Math.max(0, holding - 1));
     }
 
-    private void beginSynced(Call call) {
+    private void waitAof(Call call) {
         var _ = call.request().number(1, 0, 1);
         begin(call, 2, holding -> {
             // With `durability = os`, replicas do not report when a write has reached their disks.
             int synced = call.session().writes().areSynced() ? holding : 0;
-            return Reply.listing(Reply.number(Math.min(1, synced)), others(synced));
+            return Reply.array(Reply.number(Math.min(1, synced)), replyWithoutPrimary(synced));
         });
     }
 
@@ -69,44 +69,44 @@ final class WaitCommand {
         // A `raft` or `paxos` write is acknowledged once a majority holds it. The other replicas are not queried, so
         // only a majority is known to hold such a write.
         int known = call.session().order().hasWritten() ? Quorums.majorityOf(all) : all;
-        Round round = new Round(call, reply, replicas, known, partitions.size());
+        CountCollector collector = new CountCollector(call, reply, replicas, known, partitions.size());
         if (partitions.isEmpty()) {
-            round.finish();
+            collector.finish();
         } else {
             call.session().block();
         }
         for (int partition : partitions) {
             call.submit(
-                    new ClientOperation.Confirm(partition, written.of(partition), replicas, waitMillis), round::hear);
+                    new ClientOperation.Confirm(partition, written.of(partition), replicas, waitMillis), collector::add);
         }
     }
 
     /// Collects the replica counts of all partitions, and replies with the smallest.
-    private static final class Round {
+    private static final class CountCollector {
 
         private final Call call;
         private final IntFunction<Reply> reply;
         private final int wanted;
         private int reached;
-        private int waiting;
+        private int pending;
         private @Nullable Outcome failed;
 
-        Round(Call call, IntFunction<Reply> reply, int wanted, int all, int waiting) {
+        CountCollector(Call call, IntFunction<Reply> reply, int wanted, int all, int pending) {
             this.call = call;
             this.reply = reply;
             this.wanted = wanted;
             this.reached = all;
-            this.waiting = waiting;
+            this.pending = pending;
         }
 
-        void hear(Outcome outcome) {
+        void add(Outcome outcome) {
             if (outcome instanceof Outcome.Counted counted) {
                 reached = (int) Math.min(reached, counted.number());
             } else {
                 failed = outcome;
             }
-            waiting--;
-            if (waiting == 0) {
+            pending--;
+            if (pending == 0) {
                 finish();
             }
         }

@@ -34,33 +34,33 @@ import org.jspecify.annotations.Nullable;
 /// For the whole path of a write, see "A SET without a leader" in `src/docs/architecture.md`.
 final class WriteCommands {
 
-    private static final Reply ONE_WINNER = new Reply.Failure(
+    private static final Reply CONDITIONS_UNSUPPORTED = new Reply.Failure(
             "NOTSUPPORTED",
             "SET with NX, XX, GET or IFEQ needs a key of a namespace with protocol = raft or paxos, where only one"
             + " client can win. Here, use KV.GET and KV.SET with CONTEXT to detect concurrent writes."
             + " Nothing was written.");
     /// The options of `SET` that depend on the current value. They cannot be atomic for a leaderless key, because
     /// several replicas may accept writes at the same time.
-    private static final NameTable<Reply> REFUSED_OPTIONS = new NameTable<>(16);
+    private static final NameTable<Reply> UNSUPPORTED_OPTIONS = new NameTable<>(16);
 
     static {
         for (String option : new String[] {"NX", "XX", "GET", "IFEQ", "IFNE", "IFDEQ", "IFDNE"}) {
-            REFUSED_OPTIONS.put(option, ONE_WINNER);
+            UNSUPPORTED_OPTIONS.put(option, CONDITIONS_UNSUPPORTED);
         }
     }
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
 
-    WriteCommands(DataSupplies supplies) {
-        this.supplies = supplies;
+    WriteCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     /// Implements `SET key value [EX seconds | PX milliseconds | EXAT time | PXAT time | KEEPTTL]`.
     void set(Call call) {
         Request request = call.request();
-        Options options = new Options(request);
-        if (options.refusal != null) {
-            call.answer(options.refusal);
+        SetOptions options = new SetOptions(request);
+        if (options.error != null) {
+            call.answer(options.error);
         } else {
             write(call, 2, options.expiry);
         }
@@ -68,46 +68,46 @@ final class WriteCommands {
 
     /// Implements `SETEX key seconds value`.
     void setEx(Call call) {
-        write(call, 3, supplies.expiryOptions().ofWrite(call.request(), 2, ExpiryOptions.Unit.EX));
+        write(call, 3, dependencies.expiryOptions().parseForWrite(call.request(), 2, ExpiryOptions.Unit.EX));
     }
 
     /// Implements `PSETEX key milliseconds value`.
     void psetEx(Call call) {
-        write(call, 3, supplies.expiryOptions().ofWrite(call.request(), 2, ExpiryOptions.Unit.PX));
+        write(call, 3, dependencies.expiryOptions().parseForWrite(call.request(), 2, ExpiryOptions.Unit.PX));
     }
 
     /// Submits a write of the key at argument 1, and replies when the write has finished.
     ///
-    /// @param valueAt the index of the argument that holds the value
-    /// @param end the expiry time in milliseconds since 1970, [Lifetime#PLAIN] for no expiry, or [Lifetime#KEPT] to
+    /// @param valueIndex the index of the argument that holds the value
+    /// @param expiry the expiry time in milliseconds since 1970, [Lifetime#PLAIN] for no expiry, or [Lifetime#KEPT] to
     ///     keep the key's current expiry time
-    private void write(Call call, int valueAt, long end) {
-        Key key = supplies.arguments().key(call, 1);
+    private void write(Call call, int valueIndex, long expiry) {
+        Key key = dependencies.arguments().key(call, 1);
         call.submit(
-                supplies.put(key, new Mutation.Set(Arguments.value(call.request(), valueAt), end)),
+                dependencies.newWrite(key, new Mutation.Set(Arguments.value(call.request(), valueIndex), expiry)),
                 outcome -> call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
     }
 
     /// The parsed options of `SET`. A request may have at most one expiry option.
-    private final class Options {
+    private final class SetOptions {
 
         private long expiry = Lifetime.PLAIN;
         /// The error reply if the request has an unsupported option, and null otherwise.
-        private @Nullable Reply refusal;
+        private @Nullable Reply error;
 
-        Options(Request request) {
+        SetOptions(Request request) {
             int at = 3;
             while (at < request.size()) {
                 ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, at);
-                Reply refused = REFUSED_OPTIONS.get(request.at(at));
-                boolean isKept = request.is(at, "KEEPTTL");
-                if (refused != null) {
-                    refusal = supplies.withNamespace(refused, request, 1);
-                } else if (expiry == Lifetime.PLAIN && isKept) {
+                Reply unsupported = UNSUPPORTED_OPTIONS.get(request.at(at));
+                boolean isKeepTtl = request.is(at, "KEEPTTL");
+                if (unsupported != null) {
+                    error = dependencies.withNamespace(unsupported, request, 1);
+                } else if (expiry == Lifetime.PLAIN && isKeepTtl) {
                     expiry = Lifetime.KEPT;
                 } else if (expiry == Lifetime.PLAIN && unit != null && at + 1 < request.size()) {
                     at++;
-                    expiry = supplies.expiryOptions().ofWrite(request, at, unit);
+                    expiry = dependencies.expiryOptions().parseForWrite(request, at, unit);
                 } else {
                     throw Arguments.syntaxError();
                 }
@@ -125,9 +125,9 @@ final class WriteCommands {
         }
         ClientOperation[] writes = new ClientOperation[request.size() / 2];
         for (int i = 0; i < writes.length; i++) {
-            writes[i] = plain(supplies.arguments().key(call, 1 + 2 * i), Arguments.value(request, 2 + 2 * i));
+            writes[i] = newPlainWrite(dependencies.arguments().key(call, 1 + 2 * i), Arguments.value(request, 2 + 2 * i));
         }
-        submitAll(writes, new Gathering(call, writes.length, false));
+        submitAll(writes, new WriteCollector(call, writes.length, false));
     }
 
     /// Implements `DEL` and `UNLINK`. Each key is deleted by a separate operation. The reply is the number of keys
@@ -136,20 +136,20 @@ final class WriteCommands {
         Request request = call.request();
         ClientOperation[] writes = new ClientOperation[request.size() - 1];
         for (int i = 0; i < writes.length; i++) {
-            writes[i] = plain(supplies.arguments().key(call, i + 1), null);
+            writes[i] = newPlainWrite(dependencies.arguments().key(call, i + 1), null);
         }
-        submitAll(writes, new Gathering(call, writes.length, true));
+        submitAll(writes, new WriteCollector(call, writes.length, true));
     }
 
-    private static void submitAll(ClientOperation[] writes, Gathering gathering) {
+    private static void submitAll(ClientOperation[] writes, WriteCollector collector) {
         for (ClientOperation write : writes) {
-            gathering.call.submit(write, gathering::add);
+            collector.call.submit(write, collector::add);
         }
     }
 
     /// Creates a write without an expiry time. If `value` is null, the write deletes the key.
-    private ClientOperation plain(Key key, @Nullable Value value) {
-        return supplies.put(key, Mutation.of(value, Lifetime.PLAIN));
+    private ClientOperation newPlainWrite(Key key, @Nullable Value value) {
+        return dependencies.newWrite(key, Mutation.of(value, Lifetime.PLAIN));
     }
 
     /// Collects the outcomes of all writes of one `MSET` or `DEL`, and replies when the last write has finished.
@@ -158,39 +158,39 @@ final class WriteCommands {
     /// - If only some succeeded, the reply is the error `UNKNOWN`.
     /// - If none succeeded, the reply is the error of one write. `UNKNOWN` takes precedence, because any other error
     ///   tells the client that nothing was executed.
-    private static final class Gathering {
+    private static final class WriteCollector {
 
         private final Call call;
-        private final boolean counts;
-        private int waiting;
-        private int written;
-        private long existed;
+        private final boolean repliesWithCount;
+        private int pending;
+        private int succeeded;
+        private long existingKeys;
         private @Nullable Outcome failed;
 
-        Gathering(Call call, int count, boolean counts) {
+        WriteCollector(Call call, int count, boolean repliesWithCount) {
             this.call = call;
-            this.counts = counts;
-            this.waiting = count;
+            this.repliesWithCount = repliesWithCount;
+            this.pending = count;
         }
 
         void add(Outcome outcome) {
             if (outcome instanceof Outcome.Written done) {
-                written++;
-                existed += done.existed() ? 1 : 0;
+                succeeded++;
+                existingKeys += done.existed() ? 1 : 0;
             } else if (failed == null || isUnknown(outcome)) {
                 failed = outcome;
             }
-            waiting--;
-            if (waiting == 0) {
+            pending--;
+            if (pending == 0) {
                 call.answer(reply());
             }
         }
 
         private Reply reply() {
             if (failed == null) {
-                return counts ? Reply.number(existed) : Replies.OK;
+                return repliesWithCount ? Reply.number(existingKeys) : Replies.OK;
             }
-            return written > 0 ? FailureReplies.ofSome() : FailureReplies.of(failed);
+            return succeeded > 0 ? FailureReplies.partlyWritten() : FailureReplies.of(failed);
         }
 
         private static boolean isUnknown(Outcome outcome) {

@@ -8,14 +8,14 @@ import java.util.List;
 public interface CommandMeter {
 
     /// Records that a command has been sent to its group.
-    void begun();
+    void recordStart();
 
     /// Records that a command has received its reply, or has failed without one.
     ///
     /// @param outcome a failure if no reply arrived or a disk was full. Any other reply counts as success, even an
     ///     error
-    void ended(boolean isRead, Outcome outcome, long nanos);
+    void recordEnd(boolean isRead, Outcome outcome, long nanos);
 
     /// Records how long each stage of a command took, from this node to the leader and back.
-    void spent(boolean isRead, List<Span> path);
+    void recordLatency(boolean isRead, List<Span> path);
 }

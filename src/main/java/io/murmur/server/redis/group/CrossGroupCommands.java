@@ -34,7 +34,7 @@ final class CrossGroupCommands {
 
     /// Returns whether one command or transaction may use keys of both groups. That requires both to be in the same
     /// namespace, and that namespace to have a commit protocol.
-    static boolean joins(GroupPlan plan, GroupId one, @Nullable GroupId other) {
+    static boolean canCommitTogether(GroupPlan plan, GroupId one, @Nullable GroupId other) {
         return other != null
                 && plan.namespaceOf(one).commit() != CommitProtocol.OFF
                 && plan.namespaceOf(one).equals(plan.namespaceOf(other));
@@ -46,13 +46,13 @@ final class CrossGroupCommands {
         List<Key> keys = new ArrayList<>();
         CommandKeys.positionsOf(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
         boolean isMove = facts.name().equals("MOVE");
-        int named = isMove ? 2 : 0;
+        int databaseAt = isMove ? 2 : 0;
         for (int at = 3; facts.name().equals("COPY") && at + 1 < request.size(); at++) {
-            named = request.is(at, "DB") ? at + 1 : named;
+            databaseAt = request.is(at, "DB") ? at + 1 : databaseAt;
         }
         // An invalid database number is ignored here. The command reports it when it executes.
-        if (named > 0 && request.text(named).matches("[0-9]|1[0-5]")) {
-            keys.add(arguments.key(request, isMove ? 1 : 2, (int) request.number(named)));
+        if (databaseAt > 0 && request.text(databaseAt).matches("[0-9]|1[0-5]")) {
+            keys.add(arguments.key(request, isMove ? 1 : 2, (int) request.number(databaseAt)));
         }
         return keys;
     }
@@ -60,18 +60,18 @@ final class CrossGroupCommands {
     /// Builds the operation for a single command.
     static CrossGroup of(Call call, CommandFacts facts, List<Key> keys, GroupPlan plan) {
         // KV.ONCE stores the reply, so the operation is a write even if the wrapped command only reads.
-        Sequenced sequenced = Sequenced.in(call.sent());
-        boolean isOnce = sequenced != null || call.sent().is(0, OnceCommands.NAME);
-        Map<Key, GroupId> places = placesOf(keys.stream(), plan);
+        Sequenced sequenced = Sequenced.in(call.requestForGroup());
+        boolean isOnce = sequenced != null || call.requestForGroup().is(0, OnceCommands.NAME);
+        Map<Key, GroupId> groups = groupsOf(keys.stream(), plan);
         if (sequenced != null) {
-            places.put(sequenced.row(), Objects.requireNonNull(plan.groupOf(keys.getFirst())));
+            groups.put(sequenced.row(), Objects.requireNonNull(plan.groupOf(keys.getFirst())));
         }
         return new CrossGroup(
                 plan.namespaceOf(keys.getFirst()).commit(),
-                List.of(new CrossGroup.Keyed(call.sent(), keys)),
+                List.of(new CrossGroup.KeyedCommand(call.requestForGroup(), keys)),
                 false,
                 List.of(),
-                places,
+                groups,
                 facts.flags().contains("readonly") && !isOnce,
                 call instanceof InnerCall && !isOnce);
     }
@@ -87,10 +87,10 @@ final class CrossGroupCommands {
             int database,
             Namespace namespace,
             GroupPlan plan) {
-        List<CrossGroup.Keyed> keyed = new ArrayList<>();
+        List<CrossGroup.KeyedCommand> keyed = new ArrayList<>();
         int current = database;
         for (Transaction.Queued queued : commands) {
-            keyed.add(new CrossGroup.Keyed(queued.request(), keysOf(queued.facts(), queued.request(), current)));
+            keyed.add(new CrossGroup.KeyedCommand(queued.request(), keysOf(queued.facts(), queued.request(), current)));
             current = queued.facts().name().equals("SELECT")
                     ? (int) queued.request().number(1)
                     : current;
@@ -103,12 +103,12 @@ final class CrossGroupCommands {
             return null;
         }
         boolean isRead = commands.stream().allMatch(one -> one.facts().flags().contains("readonly"));
-        return new CrossGroup(namespace.commit(), keyed, true, watched, placesOf(keys.stream(), plan), isRead, false);
+        return new CrossGroup(namespace.commit(), keyed, true, watched, groupsOf(keys.stream(), plan), isRead, false);
     }
 
-    private static Map<Key, GroupId> placesOf(Stream<Key> keys, GroupPlan plan) {
-        Map<Key, GroupId> places = new LinkedHashMap<>();
-        keys.forEach(key -> places.put(key, Objects.requireNonNull(plan.groupOf(key))));
-        return places;
+    private static Map<Key, GroupId> groupsOf(Stream<Key> keys, GroupPlan plan) {
+        Map<Key, GroupId> groups = new LinkedHashMap<>();
+        keys.forEach(key -> groups.put(key, Objects.requireNonNull(plan.groupOf(key))));
+        return groups;
     }
 }

@@ -26,7 +26,7 @@ public final class FencedCommands {
             "NOTSUPPORTED",
             "KV.FENCE wraps one command on keys of a namespace with protocol = raft or paxos, outside of a transaction;"
                     + " not executed. Use a script for several commands, and put KV.ONCE before KV.FENCE.");
-    private static final Reply APART = new Reply.Failure(
+    private static final Reply CROSS_SLOT = new Reply.Failure(
             "CROSSSLOT", "the keys of a fenced command must share a slot, unless their namespace has together = on");
 
     private static final Reply ONE_KEY =
@@ -75,34 +75,34 @@ public final class FencedCommands {
         CommandRegistry.Entry entry = registry.entryOf(fenced, session);
         CommandFacts facts = entry.facts();
         // An entry without facts belongs to an invalid or forbidden request, and its handler replies with the error.
-        Reply fault = facts == null ? null : faultOf(entry, facts, fenced, session, plan);
-        if (fault == null) {
-            entry.handler().handle(new InnerCall(call, fenced, call.sent(), (reply, _) -> reply));
+        Reply error = facts == null ? null : validate(entry, facts, fenced, session, plan);
+        if (error == null) {
+            entry.handler().handle(new InnerCall(call, fenced, call.requestForGroup(), (reply, _) -> reply));
         } else {
-            call.answer(fault);
+            call.answer(error);
         }
     }
 
     /// Returns the error if the wrapped command cannot be fenced or the user lacks permission, or else null.
-    private @Nullable Reply faultOf(
+    private @Nullable Reply validate(
             CommandRegistry.Entry entry, CommandFacts facts, Request fenced, Session session, GroupPlan plan) {
-        List<Integer> places = CommandKeys.positionsOf(facts, fenced);
-        if (places.isEmpty()) {
+        List<Integer> positions = CommandKeys.positionsOf(facts, fenced);
+        if (positions.isEmpty()) {
             return NOT_FENCED;
         }
-        List<Key> keys = places.stream()
+        List<Key> keys = positions.stream()
                 .map(at -> arguments.key(fenced, at, session.database()))
                 .toList();
         Key first = keys.getFirst();
         Namespace namespace = plan.namespaceOf(first);
         if (namespace.isLeaderless()) {
-            return new Reply.Failure(NOT_FENCED.code(), NOT_FENCED.sentence() + " " + namespace.sentenceForErrors());
+            return new Reply.Failure(NOT_FENCED.code(), NOT_FENCED.message() + " " + namespace.errorSuffix());
         } else if (!namespace.together() && keys.stream().anyMatch(key -> key.slot() != first.slot())) {
-            return namespace.isPaxos() ? ONE_KEY : APART;
+            return namespace.isPaxos() ? ONE_KEY : CROSS_SLOT;
         } else if (!(entry.handler() instanceof GroupHandlers.Routed)) {
             return NOT_FENCED;
         }
-        User user = session.checked();
+        User user = session.restrictedUser();
         return user == null ? null : registry.denial(session, user, user.fenceRefusal(facts, fenced));
     }
 }

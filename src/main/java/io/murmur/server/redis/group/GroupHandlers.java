@@ -53,10 +53,10 @@ final class GroupHandlers {
     }
 
     private void send(Call call, CommandFacts facts, GroupId group) {
-        GroupRequest request = GroupSender.requestOf(call, new GroupOperation.Command(call.sent()));
+        GroupRequest request = GroupSender.requestOf(call, new GroupOperation.Command(call.requestForGroup()));
         Consumer<Reply> onReply = replyHandler(call, facts, group, request);
         if (isWritingScript(facts)) {
-            sender.sendGuarded(call, group, request, onReply);
+            sender.sendWithFlushGuard(call, group, request, onReply);
         } else {
             sender.send(call, group, isRead(call, facts), blockingIfAllowed(request, call, facts), onReply);
         }
@@ -78,7 +78,7 @@ final class GroupHandlers {
 
     /// Returns an entry that sends a subcommand of `SCRIPT` to every group, because each group stores its own scripts.
     Entry sendToAllGroups(CommandFacts facts) {
-        return new Entry(facts, facts.shownName(), this::broadcast, true, false);
+        return new Entry(facts, facts.displayName(), this::broadcast, true, false);
     }
 
     private void broadcast(Call call) {
@@ -105,8 +105,8 @@ final class GroupHandlers {
     /// Combines the replies of two groups to `SCRIPT`. An error from either group is the result, and a script exists
     /// only if both groups have it.
     private static Reply combine(Reply one, Reply other) {
-        if (one instanceof Reply.Listing(var first) && other instanceof Reply.Listing(var second)) {
-            return new Reply.Listing(IntStream.range(0, first.size())
+        if (one instanceof Reply.Array(var first) && other instanceof Reply.Array(var second)) {
+            return new Reply.Array(IntStream.range(0, first.size())
                     .mapToObj(at -> combine(first.get(at), second.get(at)))
                     .toList());
         }
@@ -117,7 +117,7 @@ final class GroupHandlers {
     ///
     /// @param group the group of the first key
     Entry watch(CommandFacts facts, GroupId group, List<Key> keys) {
-        return new Entry(facts, facts.shownName(), call -> transactions.watch(call, group, keys), true, false);
+        return new Entry(facts, facts.displayName(), call -> transactions.watch(call, group, keys), true, false);
     }
 
     /// Returns an entry that adds a command to the open transaction.
@@ -138,13 +138,13 @@ final class GroupHandlers {
     ///
     /// @param runsAlone whether the command must not overlap with other commands of its connection
     static Entry routed(CommandFacts facts, CommandHandler handler, boolean runsAlone) {
-        return new Entry(facts, facts.shownName(), new Routed(handler), runsAlone, false);
+        return new Entry(facts, facts.displayName(), new Routed(handler), runsAlone, false);
     }
 
     /// Returns the callback that passes the group's reply to the client. Only for `KV.ONCE` with a sequence number,
     /// [Settlement] may have the group store the reply first.
     private Consumer<Reply> replyHandler(Call call, CommandFacts facts, GroupId group, GroupRequest request) {
-        return new Settlement(sender, call, group, request).before(() -> firstKey(facts, call.request()), call::answer);
+        return new Settlement(sender, call, group, request).wrap(() -> firstKey(facts, call.request()), call::answer);
     }
 
     private static byte[] firstKey(CommandFacts facts, Request request) {
@@ -156,8 +156,8 @@ final class GroupHandlers {
     /// stores the token, or in `KV.ONCE` with a sequence number, which stores the reply.
     private static boolean isRead(Call call, CommandFacts facts) {
         return facts.flags().contains("readonly")
-                && !FencedCommands.isFenced(call.sent())
-                && !call.sent().is(0, Sequenced.RUN);
+                && !FencedCommands.isFenced(call.requestForGroup())
+                && !call.requestForGroup().is(0, Sequenced.RUN);
     }
 
     /// Allows the request of a blocking command, such as `BLPOP`, to wait for data. A command that is wrapped in

@@ -45,28 +45,28 @@ public final class GroupListing implements ClientOperations {
     /// The number of rows that an estimated count reads from each group of a spread namespace.
     private static final int SAMPLE_ROWS = 32;
 
-    private final ClientOperations others;
+    private final ClientOperations leaderless;
     private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
     private final AtomicLong connections = new AtomicLong();
 
-    /// @param others executes the operations on keys of leaderless namespaces
-    public GroupListing(ClientOperations others, Supplier<GroupPlan> plans, ClientCommands commands) {
-        this.others = others;
+    /// @param leaderless executes the operations on keys of leaderless namespaces
+    public GroupListing(ClientOperations leaderless, Supplier<GroupPlan> plans, ClientCommands commands) {
+        this.leaderless = leaderless;
         this.plans = plans;
         this.commands = commands;
     }
 
     @Override
     public void delivered(ClientOperation operation, List<Span> path) {
-        others.delivered(operation, path);
+        leaderless.delivered(operation, path);
     }
 
     @Override
     public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
         GroupPlan plan = plans.get();
         if (plan.isEmpty()) {
-            others.submit(operation, timeoutMillis, receiver);
+            leaderless.submit(operation, timeoutMillis, receiver);
             return;
         }
         int timeout = (int) timeoutMillis;
@@ -75,8 +75,8 @@ public final class GroupListing implements ClientOperations {
             when list.readQuorum() == 0 -> {
                 List<GroupId> groups = plan.at(list.partition());
                 MergedPages pages = new MergedPages(1 + groups.size(), outcome -> receiver.answered(outcome, null));
-                if (plan.hasOthers()) {
-                    others.submit(list, timeoutMillis, (outcome, _) -> pages.add(outcome));
+                if (plan.hasLeaderless()) {
+                    leaderless.submit(list, timeoutMillis, (outcome, _) -> pages.add(outcome));
                 } else {
                     pages.add(new Outcome.Listed(List.of(), 0, true));
                 }
@@ -85,8 +85,8 @@ public final class GroupListing implements ClientOperations {
             case ClientOperation.Count count -> {
                 List<GroupId> groups = plan.at(count.partition());
                 Sum sum = new Sum(1 + groups.size(), outcome -> receiver.answered(outcome, null));
-                if (plan.hasOthers()) {
-                    others.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
+                if (plan.hasLeaderless()) {
+                    leaderless.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
                 } else {
                     sum.add(new Outcome.Counted(KeyCounts.NONE));
                 }
@@ -95,20 +95,20 @@ public final class GroupListing implements ClientOperations {
             case ClientOperation.OfKey ofKey -> {
                 GroupId group = plan.groupOf(ofKey.key());
                 if (group == null) {
-                    others.submit(ofKey, timeoutMillis, receiver);
+                    leaderless.submit(ofKey, timeoutMillis, receiver);
                 } else {
                     execute(group, ofKey, timeout, receiver);
                 }
             }
-            case ClientOperation other -> others.submit(other, timeoutMillis, receiver);
+            case ClientOperation other -> leaderless.submit(other, timeoutMillis, receiver);
         }
     }
 
     private void list(GroupId group, ClientOperation.List list, int timeout, MergedPages pages) {
         var request = new GroupOperation.ListKeys(list.fromHash(), list.limit(), list.database());
-        ask(group, 0, request, timeout, (reply, failure) -> {
-            if (reply instanceof Reply.Listing(var parts)) {
-                pages.add(listedIn(parts));
+        send(group, 0, request, timeout, (reply, failure) -> {
+            if (reply instanceof Reply.Array(var parts)) {
+                pages.add(parsePage(parts));
             } else {
                 pages.add(new Outcome.Failed(failure));
             }
@@ -116,7 +116,7 @@ public final class GroupListing implements ClientOperations {
     }
 
     /// Converts the reply to a [GroupOperation.ListKeys] into a page of keys.
-    public static Outcome listedIn(List<Reply> parts) {
+    public static Outcome parsePage(List<Reply> parts) {
         List<Key> keys = new ArrayList<>();
         for (Reply part : parts.subList(2, parts.size())) {
             keys.add(Key.ofOwned(((Reply.Bulk) part).bytes()));
@@ -131,8 +131,8 @@ public final class GroupListing implements ClientOperations {
         boolean mayEstimate = count.mayEstimate();
         int rows = mayEstimate && !plans.get().isTogether(group) ? SAMPLE_ROWS : KeyPages.ROWS_MAX;
         var request = new GroupOperation.CountKeys(fromHash, rows, count.databases());
-        ask(group, 0, request, timeout, (reply, failure) -> {
-            if (reply instanceof Reply.Listing(var parts)) {
+        send(group, 0, request, timeout, (reply, failure) -> {
+            if (reply instanceof Reply.Array(var parts)) {
                 // Rows are sorted by hash. So the fraction of the hash range that the first page covers is an
                 // estimate of the fraction of all rows that it contains.
                 double share = mayEstimate && !isLast(parts)
@@ -155,11 +155,11 @@ public final class GroupListing implements ClientOperations {
     }
 
     private static long numberIn(Reply reply) {
-        return ((Reply.Whole) reply).value();
+        return ((Reply.Int) reply).value();
     }
 
     private static boolean isLast(List<Reply> parts) {
-        return ((Reply.Truth) parts.get(1)).value();
+        return ((Reply.Bool) parts.get(1)).value();
     }
 
     /// Reads or deletes a key of a group. These are the only operations that commands apply to listed keys.
@@ -171,13 +171,13 @@ public final class GroupListing implements ClientOperations {
                     Request.ofBytes(Value.of("TYPE").bytes(), key.name()),
                     Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
                     Lookups.UNCOUNTED);
-            ask(
+            send(
                     group,
                     database,
                     new GroupOperation.Transaction(requests, List.of()),
                     timeout,
                     (reply, failure) -> receiver.answered(
-                            reply instanceof Reply.Listing(var parts)
+                            reply instanceof Reply.Array(var parts)
                                     ? described(parts.get(0), numberIn(parts.get(1)))
                                     : new Outcome.Failed(failure),
                             null));
@@ -192,8 +192,8 @@ public final class GroupListing implements ClientOperations {
 
     private void delete(GroupId group, String command, Key key, int timeout, OutcomeReceiver receiver) {
         Request delete = Request.ofBytes(Value.of(command).bytes(), key.name());
-        ask(group, key.database(), new GroupOperation.Command(delete), timeout, (reply, failure) -> {
-            if (reply instanceof Reply.Whole(var deleted)) {
+        send(group, key.database(), new GroupOperation.Command(delete), timeout, (reply, failure) -> {
+            if (reply instanceof Reply.Int(var deleted)) {
                 receiver.answered(new Outcome.Written(CausalPast.of(VersionVector.EMPTY), deleted == 1), null);
             } else if (reply instanceof Reply.Failure(var code, _)
                     && code.equals("NOTSUPPORTED")
@@ -215,11 +215,11 @@ public final class GroupListing implements ClientOperations {
     /// Receives the reply of a group. `failure` is the error to report if the reply is null or is not the expected
     /// one.
     @FunctionalInterface
-    private interface Taker {
+    private interface ReplyHandler {
         void take(@Nullable Reply reply, Failure failure);
     }
 
-    private void ask(GroupId group, int database, GroupOperation operation, int timeout, Taker taker) {
+    private void send(GroupId group, int database, GroupOperation operation, int timeout, ReplyHandler handler) {
         // Each request gets its own negative connection id. No client connection has such an id, so the request never
         // waits for earlier requests of the same connection.
         long connection = -connections.incrementAndGet();
@@ -227,20 +227,20 @@ public final class GroupListing implements ClientOperations {
         commands.submit(group, call, timeout, new ClientCommands.Receiver() {
             @Override
             public void answered(Reply reply, Served served) {
-                taker.take(reply, reply.equals(ShardClients.DISK_FULL) ? Failure.DISK_FULL : Failure.TRY_AGAIN);
+                handler.take(reply, reply.equals(ShardClients.DISK_FULL) ? Failure.DISK_FULL : Failure.TRY_AGAIN);
             }
 
             @Override
             public void gaveUp(boolean mayHaveRun) {
                 Request first = operation.commands().getFirst();
                 boolean writes = first.is(0, KeyCommands.FLUSH_KEY) || first.is(0, "DEL");
-                Failure late = writes ? Failure.UNKNOWN : Failure.TRY_AGAIN;
-                taker.take(null, mayHaveRun ? late : Failure.TOO_FEW_OWNERS);
+                Failure timeoutFailure = writes ? Failure.UNKNOWN : Failure.TRY_AGAIN;
+                handler.take(null, mayHaveRun ? timeoutFailure : Failure.TOO_FEW_OWNERS);
             }
 
             @Override
             public void overloaded() {
-                taker.take(null, Failure.OVERLOADED);
+                handler.take(null, Failure.OVERLOADED);
             }
         });
     }

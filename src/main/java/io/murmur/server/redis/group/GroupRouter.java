@@ -59,7 +59,7 @@ public final class GroupRouter implements CommandRoute {
     }
 
     @Override
-    public boolean isOpen() {
+    public boolean isActive() {
         GroupPlan plan = sender.plan();
         return !plan.isEmpty() || plan.hasReserved();
     }
@@ -106,11 +106,11 @@ public final class GroupRouter implements CommandRoute {
             // As for leaderless keys, WATCH succeeds, and the next EXEC fails with an error that names the namespace.
             return null;
         }
-        if (PaxosCommands.takes(plan, keys, session)) {
+        if (PaxosCommands.handles(plan, keys, session)) {
             return PaxosCommands.entryOf(facts, keys, session, plan, sender);
         }
         GroupId group = plan.groupOf(first);
-        if (group != null && keys.stream().allMatch(key -> CrossGroupCommands.joins(plan, group, plan.groupOf(key)))) {
+        if (group != null && keys.stream().allMatch(key -> CrossGroupCommands.canCommitTogether(plan, group, plan.groupOf(key)))) {
             return routeWithCommitProtocol(facts, request, group, session, plan);
         }
         Reply differentGroups = differentGroupsError(keys, group, plan);
@@ -130,7 +130,7 @@ public final class GroupRouter implements CommandRoute {
         }
         GroupId transactionGroup = groupOfTransaction(session);
         if (transactionGroup != null && !transactionGroup.equals(group)) {
-            return GroupHandlers.reject(facts, NamespaceErrors.apart(plan, transactionGroup, group));
+            return GroupHandlers.reject(facts, NamespaceErrors.crossSlot(plan, transactionGroup, group));
         }
         if (isWatch(facts)) {
             return handlers.watch(facts, group, keys);
@@ -153,8 +153,8 @@ public final class GroupRouter implements CommandRoute {
         }
         List<Key> keys = crossGroup.keysOf(facts, request, databaseOf(session));
         GroupId transactionGroup = groupOfTransaction(session);
-        if (transactionGroup != null && !CrossGroupCommands.joins(plan, group, transactionGroup)) {
-            return GroupHandlers.reject(facts, NamespaceErrors.apart(plan, transactionGroup, group));
+        if (transactionGroup != null && !CrossGroupCommands.canCommitTogether(plan, group, transactionGroup)) {
+            return GroupHandlers.reject(facts, NamespaceErrors.crossSlot(plan, transactionGroup, group));
         }
         if (isWatch(facts)) {
             return handlers.watch(facts, group, keys);
@@ -222,9 +222,9 @@ public final class GroupRouter implements CommandRoute {
         for (int i = keys.size() - 1; i > 0; i--) {
             GroupId otherGroup = plan.groupOf(keys.get(i));
             boolean isCompatible = Objects.equals(otherGroup, group)
-                    || (group != null && CrossGroupCommands.joins(plan, group, otherGroup));
+                    || (group != null && CrossGroupCommands.canCommitTogether(plan, group, otherGroup));
             if (!isCompatible) {
-                return NamespaceErrors.apart(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(keys.get(i)));
+                return NamespaceErrors.crossSlot(plan.namespaceOf(keys.getFirst()), plan.namespaceOf(keys.get(i)));
             }
         }
         return null;
@@ -237,7 +237,7 @@ public final class GroupRouter implements CommandRoute {
             CommandFacts facts, Request request, List<Key> keys, Namespace namespace) {
         for (Key key : keys) {
             if (key.slot() != keys.getFirst().slot()) {
-                return Transaction.SPREAD;
+                return Transaction.CROSS_SLOT;
             }
         }
         boolean namesDatabase = isMove(facts);
@@ -260,7 +260,7 @@ public final class GroupRouter implements CommandRoute {
                 .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
                 .filter(namespace -> namespace.isLeaderless() || namespace.isPaxos())
                 .findFirst()
-                .ifPresent(namespace -> session.noteLeaderless(namespace.sentenceForErrors()));
+                .ifPresent(namespace -> session.noteLeaderless(namespace.errorSuffix()));
     }
 
     private List<Key> keysOf(CommandFacts facts, Request request, Session session) {

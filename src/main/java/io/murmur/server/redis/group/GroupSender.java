@@ -40,13 +40,13 @@ import java.util.function.Supplier;
 /// 4. delivers the reply on the connection's event loop.
 public final class GroupSender {
 
-    private static final Reply MAY_HAVE_RUN = new Reply.Failure(
+    private static final Reply OUTCOME_UNKNOWN = new Reply.Failure(
             "UNKNOWN",
             "the command may or may not have been executed; read the key on this connection before you"
             + " retry it");
     /// Commands that can access keys that are not among their arguments. The group checks the user's permissions for
     /// those keys while it executes the command.
-    private static final List<String> CHOOSING_KEYS =
+    private static final List<String> COMMANDS_WITH_UNDECLARED_KEYS =
             List.of("EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "SORT", "SORT_RO");
     /// The outcome that [CommandMeter] is given for every command that received a reply.
     private static final Outcome ANSWERED = new Outcome.Counted(0);
@@ -88,25 +88,25 @@ public final class GroupSender {
     /// if the group must check them during execution.
     static GroupRequest requestOf(Call call, GroupOperation operation) {
         Session session = call.session();
-        User user = session.checked();
+        User user = session.restrictedUser();
         boolean isResp3 = session.protocol() == RespVersion.RESP3;
         Reader reader = session.reader();
         long writer = reader == null ? 0 : reader.writer();
         Client client = user != null
-                        && (choosesKeys(call.request())
-                                || operation.commands().stream().anyMatch(GroupSender::choosesKeys))
+                        && (mayUseUndeclaredKeys(call.request())
+                                || operation.commands().stream().anyMatch(GroupSender::mayUseUndeclaredKeys))
                 ? new Client(session.database(), isResp3, user.name(), user.text(), writer)
                 : new Client(session.database(), isResp3, "", "", writer);
         return new GroupRequest(0, session.id(), client, false, operation);
     }
 
-    private static boolean choosesKeys(Request request) {
-        return CHOOSING_KEYS.stream().anyMatch(name -> request.is(0, name));
+    private static boolean mayUseUndeclaredKeys(Request request) {
+        return COMMANDS_WITH_UNDECLARED_KEYS.stream().anyMatch(name -> request.is(0, name));
     }
 
     /// Sends a script or transaction. It may contain `FLUSHDB` or `FLUSHALL`, in which case [GuardedFlush] has to
     /// send it a second time.
-    void sendGuarded(Call call, GroupId group, GroupRequest sent, Consumer<Reply> then) {
+    void sendWithFlushGuard(Call call, GroupId group, GroupRequest sent, Consumer<Reply> then) {
         GuardedFlush.Sender sender = (attempt, answered) -> send(call, group, false, attempt, answered);
         new GuardedFlush(call, sent, sender, cluster, plans.get(), then).begin();
     }
@@ -119,11 +119,11 @@ public final class GroupSender {
     /// @param then receives the group's reply or an error, on the connection's event loop
     void send(Call call, GroupId group, boolean isRead, GroupRequest sent, Consumer<Reply> then) {
         Session session = call.session();
-        long read = System.nanoTime();
+        long receivedNanos = System.nanoTime();
         boolean keepsOrder = !plan().namespaceOf(group).isPaxos() && !(sent.operation() instanceof CrossGroup);
         session.order().submit(group, isRead, keepsOrder, () -> {
-            long began = System.nanoTime();
-            meter.begun();
+            long sentNanos = System.nanoTime();
+            meter.recordStart();
             AtomicBoolean hasLeft = new AtomicBoolean();
             if (sent.mayBlock()) {
                 session.whenLeaving(() -> hasLeft.set(true));
@@ -133,13 +133,13 @@ public final class GroupSender {
                 @Override
                 public void answered(Reply reply, Served served) {
                     // The time that a blocking command waits is the client's choice, so it does not count as latency.
-                    long nanos = sent.mayBlock() ? served.nanos() : System.nanoTime() - began;
-                    meter.ended(
+                    long nanos = sent.mayBlock() ? served.nanos() : System.nanoTime() - sentNanos;
+                    meter.recordEnd(
                             isRead,
                             reply.equals(ShardClients.DISK_FULL) ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED,
                             nanos);
-                    List<Span> path = wayTo(served, nanos);
-                    meter.spent(isRead, path);
+                    List<Span> path = latencyStages(served, nanos);
+                    meter.recordLatency(isRead, path);
                     answer.complete(new Answer(reply, path));
                 }
 
@@ -160,15 +160,15 @@ public final class GroupSender {
                 }
 
                 private void fail(Failure failure) {
-                    long nanos = System.nanoTime() - began;
-                    meter.ended(isRead, new Outcome.Failed(failure), nanos);
-                    Reply told = failure == Failure.UNKNOWN ? MAY_HAVE_RUN : FailureReplies.of(failure);
+                    long nanos = System.nanoTime() - sentNanos;
+                    meter.recordEnd(isRead, new Outcome.Failed(failure), nanos);
+                    Reply error = failure == Failure.UNKNOWN ? OUTCOME_UNKNOWN : FailureReplies.of(failure);
                     Stage stage = failure == Failure.OVERLOADED ? Stage.COORDINATOR_QUEUE : Stage.SILENCE;
-                    answer.complete(new Answer(told, List.of(new Span(stage, self, nanos))));
+                    answer.complete(new Answer(error, List.of(new Span(stage, self, nanos))));
                 }
             });
             call.await(answer, answered -> {
-                call.spent(read, began, answered.path());
+                call.recordLatency(receivedNanos, sentNanos, answered.path());
                 session.order().ended();
                 then.accept(answered.reply());
             });
@@ -184,7 +184,7 @@ public final class GroupSender {
     ///
     /// @param nanos the total latency. The part that neither the leader nor the network accounts for was spent in
     ///     this node's queues
-    private List<Span> wayTo(Served served, long nanos) {
+    private List<Span> latencyStages(Served served, long nanos) {
         List<Span> path = new ArrayList<>();
         Span.add(path, Stage.COORDINATOR_QUEUE, self, Math.max(0, nanos - served.nanos() - served.linkNanos()));
         Span.add(path, Stage.LINK, served.leader(), served.linkNanos());

@@ -42,7 +42,7 @@ public final class GroupTransactions {
             "NOTSUPPORTED", "with KV.ONCE and WATCH, a transaction needs a command with a key; not executed");
     private static final long WATCHED_BYTES_MAX = 2 << 20;
     private static final long WATCHED_KEY_BYTES = 24;
-    private static final Reply WATCHES_TOO_MUCH = new Reply.Failure(
+    private static final Reply WATCH_LIMIT_EXCEEDED = new Reply.Failure(
             "TOOLARGE", "a connection may watch " + (WATCHED_BYTES_MAX >> 20) + " MiB of keys; these are not watched");
 
     private final GroupSender sender;
@@ -80,10 +80,10 @@ public final class GroupTransactions {
         WatchedKeys before = session.watched();
         if (before.isUnwatchable()) {
             call.answer(new Reply.Failure(
-                    "CROSSSLOT", "this connection already watches a key that has no leader." + session.unwatchable()));
+                    "CROSSSLOT", "this connection already watches a key that has no leader." + session.unwatchableHint()));
             return;
-        } else if (before.group() != null && isApart(before.group(), group)) {
-            call.answer(NamespaceErrors.apart(sender.plan(), before.group(), group));
+        } else if (before.group() != null && areIncompatible(before.group(), group)) {
+            call.answer(NamespaceErrors.crossSlot(sender.plan(), before.group(), group));
             return;
         }
         if (call.request().weight()
@@ -91,20 +91,20 @@ public final class GroupTransactions {
                                 .mapToLong(one -> one.key().length() + WATCHED_KEY_BYTES)
                                 .sum()
                 > WATCHED_BYTES_MAX) {
-            call.answer(WATCHES_TOO_MUCH);
+            call.answer(WATCH_LIMIT_EXCEEDED);
             return;
         }
         SortedMap<GroupId, List<Key>> byGroup = new TreeMap<>();
         for (Key key : keys) {
-            GroupId own = Objects.requireNonNullElse(sender.plan().groupOf(key), group);
-            byGroup.computeIfAbsent(own, _ -> new ArrayList<>()).add(key);
+            GroupId keyGroup = Objects.requireNonNullElse(sender.plan().groupOf(key), group);
+            byGroup.computeIfAbsent(keyGroup, _ -> new ArrayList<>()).add(key);
         }
         List<Reply> replies = new ArrayList<>();
         List<Watched> watched = new ArrayList<>();
-        byGroup.forEach((own, some) ->
-                sender.send(call, own, true, GroupSender.requestOf(call, GroupOperation.Watch.of(some)), reply -> {
-                    for (int i = 0; reply instanceof Reply.Listing(var versions) && i < some.size(); i++) {
-                        watched.add(new Watched(some.get(i), ((Reply.Whole) versions.get(i)).value()));
+        byGroup.forEach((keyGroup, groupKeys) ->
+                sender.send(call, keyGroup, true, GroupSender.requestOf(call, GroupOperation.Watch.of(groupKeys)), reply -> {
+                    for (int i = 0; reply instanceof Reply.Array(var versions) && i < groupKeys.size(); i++) {
+                        watched.add(new Watched(groupKeys.get(i), ((Reply.Int) versions.get(i)).value()));
                     }
                     replies.add(reply);
                     if (replies.size() < byGroup.size()) {
@@ -113,20 +113,20 @@ public final class GroupTransactions {
                         session.watch(before.with(group, watched));
                     }
                     call.answer(replies.stream()
-                            .filter(one -> !(one instanceof Reply.Listing))
+                            .filter(one -> !(one instanceof Reply.Array))
                             .findFirst()
                             .orElse(Replies.OK));
                 }));
     }
 
     /// Returns whether one transaction cannot use keys of both groups.
-    private boolean isApart(GroupId one, GroupId other) {
-        return !one.equals(other) && !CrossGroupCommands.joins(sender.plan(), one, other);
+    private boolean areIncompatible(GroupId one, GroupId other) {
+        return !one.equals(other) && !CrossGroupCommands.canCommitTogether(sender.plan(), one, other);
     }
 
     /// Returns the error for an `EXEC` that follows a `WATCH` of keys without a leader.
-    static Reply unwatchable(Session session) {
-        return new Reply.Failure("EXECABORT", UNWATCHABLE + session.unwatchable());
+    static Reply unwatchableError(Session session) {
+        return new Reply.Failure("EXECABORT", UNWATCHABLE + session.unwatchableHint());
     }
 
     /// Executes a transaction, unless a watched key has changed.
@@ -138,16 +138,16 @@ public final class GroupTransactions {
     ///     to `call` directly
     void execute(Call call, Transaction transaction, WatchedKeys watched, Consumer<Reply> then) {
         if (watched.isUnwatchable()) {
-            call.answer(unwatchable(call.session()));
+            call.answer(unwatchableError(call.session()));
             return;
         }
-        User user = call.session().checked();
+        User user = call.session().restrictedUser();
         for (Transaction.Queued queued : transaction.commands()) {
             // The user's permissions may have changed since the command was queued.
             Refusal refusal = user == null ? null : user.refusal(queued.facts(), queued.request());
             if (refusal != null) {
                 call.answer(new Reply.Failure(
-                        "EXECABORT", "Transaction discarded, not executed: NOPERM " + refusal.sentence()));
+                        "EXECABORT", "Transaction discarded, not executed: NOPERM " + refusal.message()));
                 return;
             }
         }
@@ -161,8 +161,8 @@ public final class GroupTransactions {
         }
         GroupPlan plan = sender.plan();
         GroupId group = transaction.group() == null ? watched.group() : transaction.group();
-        if (group != null && watched.group() != null && isApart(watched.group(), group)) {
-            call.answer(NamespaceErrors.apart(plan, watched.group(), group));
+        if (group != null && watched.group() != null && areIncompatible(watched.group(), group)) {
+            call.answer(NamespaceErrors.crossSlot(plan, watched.group(), group));
             return;
         }
         group = group == null ? plan.groupWithoutKeys() : group;
@@ -174,25 +174,25 @@ public final class GroupTransactions {
                 transaction.commands().stream().map(Transaction.Queued::request).toList();
         boolean selects = transaction.database() != call.session().database();
         Consumer<Reply> answered = reply -> {
-            if (selects && reply instanceof Reply.Listing) {
+            if (selects && reply instanceof Reply.Array) {
                 call.session().select(transaction.database());
             }
-            then.accept(requests.isEmpty() && reply instanceof Reply.Listing ? Replies.EMPTY : reply);
+            then.accept(requests.isEmpty() && reply instanceof Reply.Array ? Replies.EMPTY : reply);
         };
         Sequenced once = isOnce ? OnceCommands.operationOf(call, requests) : null;
         GroupOperation operation = once != null && discards(call.request())
-                ? new GroupOperation.Command(once.settling(Settlement.NO_KEY, Replies.NO_LISTING))
+                ? new GroupOperation.Command(once.settling(Settlement.NO_KEY, Replies.NULL_ARRAY))
                 : operationOf(call.session(), transaction, requests, watched, group, once);
         if (operation == null) {
             call.answer(PROTOCOL_CHANGED);
             return;
         }
         GroupRequest sent = GroupSender.requestOf(call, operation);
-        Consumer<Reply> settled = new Settlement(sender, call, group, sent).before(() -> Settlement.NO_KEY, answered);
+        Consumer<Reply> settled = new Settlement(sender, call, group, sent).wrap(() -> Settlement.NO_KEY, answered);
         if (operation instanceof GroupOperation.Transaction) {
-            sender.sendGuarded(call, group, sent, settled);
+            sender.sendWithFlushGuard(call, group, sent, settled);
         } else {
-            sender.send(call, group, operation instanceof CrossGroup across && across.isRead(), sent, settled);
+            sender.send(call, group, operation instanceof CrossGroup crossGroupOperation && crossGroupOperation.isRead(), sent, settled);
         }
     }
 
@@ -212,14 +212,14 @@ public final class GroupTransactions {
             GroupId group,
             @Nullable Sequenced once) {
         GroupPlan plan = sender.plan();
-        if (!plan.isTogether(group) && !isSurelyIn(group, transaction, watched, plan)) {
+        if (!plan.isTogether(group) && !isKnownToBeIn(group, transaction, watched, plan)) {
             // The namespace's commit setting may have changed since the commands were queued.
-            CrossGroup across = crossGroup.of(
+            CrossGroup crossGroupOperation = crossGroup.of(
                     transaction.commands(), watched.keys(), session.database(), plan.namespaceOf(group), plan);
-            if (across == null || (across.groups().size() > 1 && across.protocol() == CommitProtocol.OFF)) {
+            if (crossGroupOperation == null || (crossGroupOperation.groups().size() > 1 && crossGroupOperation.protocol() == CommitProtocol.OFF)) {
                 return null;
-            } else if (across.groups().size() > 1) {
-                return once == null ? across : across.under(once, group);
+            } else if (crossGroupOperation.groups().size() > 1) {
+                return once == null ? crossGroupOperation : crossGroupOperation.asSequenced(once, group);
             }
         }
         List<Request> commands = new ArrayList<>(requests);
@@ -236,7 +236,7 @@ public final class GroupTransactions {
     /// Returns whether all keys of the transaction are known to be in `group` without examining each command. In a
     /// namespace without a commit protocol, [GroupRouter] has already rejected commands on keys of other groups,
     /// provided that the plan has not changed since `MULTI`.
-    private static boolean isSurelyIn(GroupId group, Transaction transaction, WatchedKeys watched, GroupPlan plan) {
+    private static boolean isKnownToBeIn(GroupId group, Transaction transaction, WatchedKeys watched, GroupPlan plan) {
         return plan.namespaceOf(group).commit() == CommitProtocol.OFF
                 && transaction.isRoutedBy(plan)
                 && watched.keys().stream().allMatch(one -> group.equals(plan.groupOf(one.key())));

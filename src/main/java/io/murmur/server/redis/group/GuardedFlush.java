@@ -70,32 +70,32 @@ final class GuardedFlush {
     }
 
     private void answered(Reply reply) {
-        int missed = FlushPermit.missedIn(reply);
-        if ((missed & ~permitted) == 0) {
+        int neededPermits = FlushPermit.deniedDatabases(reply);
+        if ((neededPermits & ~permitted) == 0) {
             then.accept(permitted == 0 ? reply : withoutPermit(reply));
             return;
         }
-        permitted |= missed;
+        permitted |= neededPermits;
         GroupId first = plan.groupWithoutKeys();
         Namespace own = first == null ? null : plan.namespaceOf(first);
         new KeySearch(
                         call,
                         cluster.current(),
-                        missed,
+                        neededPermits,
                         key -> !plan.namespaceOf(key).equals(own),
-                        this::searched)
+                        this::onSearchDone)
                 .begin();
     }
 
     /// Continues after the search for keys of other namespaces.
     ///
-    /// @param other the first such key, or null if there is none
-    private void searched(@Nullable Key other) {
-        if (other != null) {
+    /// @param foreignKey the first such key, or null if there is none
+    private void onSearchDone(@Nullable Key foreignKey) {
+        if (foreignKey != null) {
             then.accept(new Reply.Failure(
                     "CROSSSLOT",
-                    "a script or transaction cannot flush database " + other.database() + ", since the namespace "
-                            + plan.namespaceOf(other).name()
+                    "a script or transaction cannot flush database " + foreignKey.database() + ", since the namespace "
+                            + plan.namespaceOf(foreignKey).name()
                             + " has keys there; nothing was done. Send the command by itself"));
         } else if (call.session().commands() != commands) {
             // The connection has started another command meanwhile. A second attempt would take effect after that
@@ -112,11 +112,11 @@ final class GuardedFlush {
 
     /// Removes the reply to the permit command, which the client did not send.
     private Reply withoutPermit(Reply reply) {
-        if (!(reply instanceof Reply.Listing(var replies))) {
+        if (!(reply instanceof Reply.Array(var replies))) {
             return reply;
         }
         return sent.operation() instanceof GroupOperation.Transaction
-                ? new Reply.Listing(replies.subList(1, replies.size()))
+                ? new Reply.Array(replies.subList(1, replies.size()))
                 : replies.getLast();
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// connection's event loop.
 final class KeyByKey {
 
-    private static final int READS_AT_ONCE = 32;
+    private static final int CONCURRENT_READS_MAX = 32;
     private static final long REPLY_BYTES_MAX = 29L << 20;
     private static final Reply TOO_LARGE = new Reply.Failure(
             "TOOLARGE", "the values of these keys exceed " + (REPLY_BYTES_MAX >> 20) + " MiB; read fewer at once");
@@ -33,7 +33,7 @@ final class KeyByKey {
     private final GroupSender sender;
     private final boolean isRead;
     private final List<Reply> replies = new ArrayList<>();
-    private int open;
+    private int inFlight;
     private long bytes;
     private @Nullable Reply failure;
 
@@ -48,10 +48,10 @@ final class KeyByKey {
     /// Sends the next commands, or replies to the client if all are done. Reads overlap, but deletes run one at a
     /// time.
     void proceed() {
-        while (failure == null && replies.size() < keys.size() && open < (isRead ? READS_AT_ONCE : 1)) {
+        while (failure == null && replies.size() < keys.size() && inFlight < (isRead ? CONCURRENT_READS_MAX : 1)) {
             int index = replies.size();
             replies.add(Replies.NULL);
-            open++;
+            inFlight++;
             Key key = keys.get(index);
             var command =
                     new GroupOperation.Command(Request.ofBytes(call.request().at(0), key.name()));
@@ -60,23 +60,23 @@ final class KeyByKey {
                     Objects.requireNonNull(plan.groupOf(key)),
                     isRead,
                     GroupSender.requestOf(call, command),
-                    reply -> take(index, reply));
+                    reply -> onReply(index, reply));
         }
-        if (open == 0) {
+        if (inFlight == 0) {
             call.answer(failure == null ? combined() : failure);
         }
     }
 
-    private void take(int index, Reply reply) {
-        open--;
+    private void onReply(int index, Reply reply) {
+        inFlight--;
         if (failure == null) {
-            replies.set(index, reply instanceof Reply.Listing(var values) ? values.getFirst() : reply);
+            replies.set(index, reply instanceof Reply.Array(var values) ? values.getFirst() : reply);
             bytes += Replies.weightOf(reply);
             if (reply instanceof Reply.Failure) {
                 failure = isRead || count() == 0 ? reply : PARTLY_DONE;
             } else if (bytes > REPLY_BYTES_MAX && call.request().is(0, "MGET")) {
                 failure = TOO_LARGE;
-            } else if (!call.renew() && replies.size() < keys.size()) {
+            } else if (!call.renewTimeout() && replies.size() < keys.size()) {
                 failure = isRead ? FailureReplies.of(Failure.TRY_AGAIN) : PARTLY_DONE;
             }
         }
@@ -84,12 +84,12 @@ final class KeyByKey {
     }
 
     private Reply combined() {
-        return call.request().is(0, "MGET") ? new Reply.Listing(replies) : Reply.number(count());
+        return call.request().is(0, "MGET") ? new Reply.Array(replies) : Reply.number(count());
     }
 
     private long count() {
         return replies.stream()
-                .mapToLong(reply -> reply instanceof Reply.Whole(var number) ? number : 0)
+                .mapToLong(reply -> reply instanceof Reply.Int(var number) ? number : 0)
                 .sum();
     }
 }

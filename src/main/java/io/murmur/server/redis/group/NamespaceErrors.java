@@ -6,7 +6,7 @@ import io.murmur.consensus.group.GroupId;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
 import java.util.List;
@@ -19,25 +19,25 @@ public final class NamespaceErrors {
     private NamespaceErrors() {}
 
     /// Returns the error for a command that needs a `raft` or `paxos` namespace, but was sent for leaderless keys.
-    public static Reply needsLeader(CommandFacts facts, Call call, DataSupplies supplies) {
-        List<Integer> places = CommandKeys.positionsOf(facts, call.request());
-        return places.isEmpty()
+    public static Reply needsLeader(CommandFacts facts, Call call, DataDependencies dependencies) {
+        List<Integer> positions = CommandKeys.positionsOf(facts, call.request());
+        return positions.isEmpty()
                 ? facts.refusal()
-                : supplies.withNamespace(facts.refusal(), call.request(), places.getFirst());
+                : dependencies.withNamespace(facts.refusal(), call.request(), positions.getFirst());
     }
 
     /// Returns the `CROSSSLOT` error for two keys that one command or transaction cannot use together. Either they
     /// are in different groups, or only one of them is in a group.
-    static Reply apart(Namespace one, Namespace other) {
+    static Reply crossSlot(Namespace one, Namespace other) {
         if (one.equals(other)) {
-            return Transaction.SPREAD;
+            return Transaction.CROSS_SLOT;
         }
         String reason;
         if (one.protocol() != other.protocol()) {
             reason = "some of the keys are in a namespace with protocol = "
                     + (one.isLeaderless() ? other : one).protocol().word() + ", others are not; not executed";
         } else if (one.commit() == CommitProtocol.OFF && other.commit() == CommitProtocol.OFF) {
-            reason = Transaction.SPREAD.sentence();
+            reason = Transaction.CROSS_SLOT.message();
         } else {
             reason = "all keys of a command or transaction must be in one namespace; not executed";
         }
@@ -46,8 +46,8 @@ public final class NamespaceErrors {
                 reason + ". They are in the namespaces " + one.described() + " and " + other.described() + ".");
     }
 
-    static Reply apart(GroupPlan plan, GroupId one, GroupId other) {
-        return apart(plan.namespaceOf(one), plan.namespaceOf(other));
+    static Reply crossSlot(GroupPlan plan, GroupId one, GroupId other) {
+        return crossSlot(plan.namespaceOf(one), plan.namespaceOf(other));
     }
 
     static Reply notServed(CommandFacts facts, Namespace namespace) {
@@ -55,21 +55,21 @@ public final class NamespaceErrors {
                 "NOTSUPPORTED",
                 facts.name() + " is not supported in namespaces with protocol = "
                         + namespace.protocol().word() + ". Use a key of another namespace. "
-                        + namespace.sentenceForErrors());
+                        + namespace.errorSuffix());
     }
 
     static Reply severalKeys(CommandFacts facts, Namespace paxos) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
                 facts.name() + " on several keys cannot be atomic with protocol = paxos; not executed. Send a command"
-                        + " for each key, or use a namespace with protocol = raft. " + paxos.sentenceForErrors());
+                        + " for each key, or use a namespace with protocol = raft. " + paxos.errorSuffix());
     }
 
     static Reply noTransactions(Namespace paxos) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
                 "a transaction needs keys of a namespace with protocol = raft. Send the commands without MULTI, or"
-                        + " use a script for several commands on one key. " + paxos.sentenceForErrors());
+                        + " use a script for several commands on one key. " + paxos.errorSuffix());
     }
 
     static Reply scriptWithoutKeys() {

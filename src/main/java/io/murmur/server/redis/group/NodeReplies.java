@@ -41,7 +41,7 @@ final class NodeReplies implements Call {
     private final CommandRegistry registry;
     private final List<Transaction.NodeCommand> commands;
     private final List<Reply> replies = new ArrayList<>();
-    private Iterator<Reply> ofLeader = Collections.emptyIterator();
+    private Iterator<Reply> leaderReplies = Collections.emptyIterator();
     private int started;
     private int answered;
     private long bytes;
@@ -56,9 +56,9 @@ final class NodeReplies implements Call {
     /// Executes the commands about the server, and then replies to `EXEC`.
     ///
     /// @param outcome the leader's replies, or the reply that says why the leader did not execute the transaction
-    void addTo(Reply outcome) {
-        if (!commands.isEmpty() && outcome instanceof Reply.Listing(var elements)) {
-            ofLeader = elements.iterator();
+    void completeWith(Reply outcome) {
+        if (!commands.isEmpty() && outcome instanceof Reply.Array(var elements)) {
+            leaderReplies = elements.iterator();
             advance();
         } else {
             exec.answer(outcome);
@@ -72,7 +72,7 @@ final class NodeReplies implements Call {
         while (answered == started && started < commands.size()) {
             Transaction.NodeCommand next = commands.get(started++);
             while (replies.size() < next.position()) {
-                replies.add(ofLeader.next());
+                replies.add(leaderReplies.next());
             }
             if (bytes > BYTES_MAX) {
                 answer(TOO_LARGE);
@@ -82,8 +82,8 @@ final class NodeReplies implements Call {
         }
         isAdvancing = false;
         if (answered == commands.size()) {
-            ofLeader.forEachRemaining(replies::add);
-            exec.answer(new Reply.Listing(replies));
+            leaderReplies.forEachRemaining(replies::add);
+            exec.answer(new Reply.Array(replies));
         }
     }
 
@@ -140,8 +140,8 @@ final class NodeReplies implements Call {
     }
 
     @Override
-    public void spent(long readNanos, long leftNanos, List<Span> path) {
-        exec.spent(readNanos, leftNanos, path);
+    public void recordLatency(long readNanos, long leftNanos, List<Span> path) {
+        exec.recordLatency(readNanos, leftNanos, path);
     }
 
     @Override
@@ -150,8 +150,8 @@ final class NodeReplies implements Call {
     }
 
     @Override
-    public boolean renew() {
-        return exec.renew();
+    public boolean renewTimeout() {
+        return exec.renewTimeout();
     }
 
     @Override

@@ -60,9 +60,9 @@ final class OnceCommands {
     void once(Call call) {
         Request request = call.request();
         boolean isSequenced = request.is(COMMAND_AT, "SEQ");
-        Reply fault = isSequenced ? faultOf(request) : null;
-        if (fault != null) {
-            call.answer(fault);
+        Reply error = isSequenced ? validate(request) : null;
+        if (error != null) {
+            call.answer(error);
             return;
         }
         Request inner = request.from(isSequenced ? SEQUENCED_COMMAND_AT : COMMAND_AT);
@@ -91,22 +91,22 @@ final class OnceCommands {
 
     /// Checks a `KV.ONCE` that ends a transaction. Returns the error, or null if the request is valid and permitted.
     @Nullable
-    Reply faultOfEnd(Request request, Session session) {
-        User user = session.checked();
+    Reply validateTransactionEnd(Request request, Session session) {
+        User user = session.restrictedUser();
         Reply refusal = user == null
                 ? null
                 : registry.refusal(session, user, Objects.requireNonNull(registry.factsOf(request)), request);
-        return refusal != null ? refusal : faultOf(request);
+        return refusal != null ? refusal : validate(request);
     }
 
-    private @Nullable Reply faultOf(Request request) {
+    private @Nullable Reply validate(Request request) {
         if (request.at(1).length == 0 || request.at(1).length > ID_BYTES_MAX) {
             return BAD_ID;
         } else if (request.is(COMMAND_AT, "SEQ") && request.size() <= SEQUENCED_COMMAND_AT) {
             return Reply.error("wrong number of arguments for 'kv.once' command");
         }
         try {
-            var _ = numberOf(request);
+            var _ = sequenceNumberOf(request);
         } catch (CommandError _) {
             return Reply.error(BAD_NUMBER);
         }
@@ -114,7 +114,7 @@ final class OnceCommands {
     }
 
     /// Returns the sequence number of a request. A transaction without a sequence number gets the number 0.
-    private static long numberOf(Request request) {
+    private static long sequenceNumberOf(Request request) {
         if (!request.is(COMMAND_AT, "SEQ")) {
             return 0;
         }
@@ -133,6 +133,6 @@ final class OnceCommands {
                 .bytes(Value.of(user.equals(User.DEFAULT) ? "" : user).bytes())
                 .raw(call.request().at(1))
                 .toByteArray();
-        return Sequenced.of(id, numberOf(call.request()), call.session().database(), commands);
+        return Sequenced.of(id, sequenceNumberOf(call.request()), call.session().database(), commands);
     }
 }

@@ -22,7 +22,7 @@ final class PaxosCommands {
 
     /// Returns whether [#entryOf] must handle a command with these keys. That is the case if all keys are in `paxos`
     /// namespaces, and the command either has several different keys or is part of a transaction.
-    static boolean takes(GroupPlan plan, List<Key> keys, Session session) {
+    static boolean handles(GroupPlan plan, List<Key> keys, Session session) {
         if (!plan.namespaceOf(keys.getFirst()).isPaxos()) {
             return false;
         }

@@ -37,13 +37,13 @@ record Settlement(GroupSender sender, Call call, GroupId group, GroupRequest sen
     ///
     /// @param key supplies the key that selects the Paxos register, see [Sequenced#settling]
     /// @param then receives the final reply, or an error that tells the client to retry
-    Consumer<Reply> before(Supplier<byte[]> key, Consumer<Reply> then) {
+    Consumer<Reply> wrap(Supplier<byte[]> key, Consumer<Reply> then) {
         Request first = sent.commands().getFirst();
         if (!first.is(0, Sequenced.RUN)) {
             return then;
         }
         return reply -> {
-            if (isAborted(reply) || (Sequenced.opens(first) && reply.equals(Replies.NO_LISTING))) {
+            if (isAborted(reply) || (Sequenced.opens(first) && reply.equals(Replies.NULL_ARRAY))) {
                 Request settling = Objects.requireNonNull(Sequenced.in(first)).settling(key.get(), reply);
                 sender.send(call, group, false, sent.with(new GroupOperation.Command(settling)), then);
             } else {

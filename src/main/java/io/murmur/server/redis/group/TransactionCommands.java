@@ -70,8 +70,8 @@ public final class TransactionCommands {
         WatchedKeys watched = discards ? WatchedKeys.NONE : session.watched();
         session.watch(WatchedKeys.NONE);
         boolean isEmpty = groups != null && groups.isInUse() && open.isEmpty();
-        Reply fault = isOnce ? once.faultOfEnd(call.request(), session) : null;
-        Reply refusal = fault != null || isEmpty ? fault : open.refusal();
+        Reply onceError = isOnce ? once.validateTransactionEnd(call.request(), session) : null;
+        Reply refusal = onceError != null || isEmpty ? onceError : open.refusal();
         session.endTransaction(refusal != null);
         if (refusal != null) {
             call.answer(session.database() == 0 || isOnce ? refusal : eachRefused(open, refusal));
@@ -79,11 +79,11 @@ public final class TransactionCommands {
         }
         NodeReplies replies = new NodeReplies(call, registry, open.nodeCommands());
         if (open.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
-            replies.addTo(discards ? Replies.NO_LISTING : Replies.EMPTY);
+            replies.completeWith(discards ? Replies.NULL_ARRAY : Replies.EMPTY);
         } else if (groups != null) {
-            groups.execute(call, open, watched, replies::addTo);
+            groups.execute(call, open, watched, replies::completeWith);
         } else {
-            call.answer(GroupTransactions.unwatchable(session));
+            call.answer(GroupTransactions.unwatchableError(session));
         }
     }
 
@@ -91,7 +91,7 @@ public final class TransactionCommands {
     /// After a single error, phpredis reconnects without selecting its database again. It would then use the keys of
     /// other applications in database 0.
     private static Reply eachRefused(Transaction open, Reply refusal) {
-        return new Reply.Listing(Collections.nCopies(open.queued(), refusal));
+        return new Reply.Array(Collections.nCopies(open.queued(), refusal));
     }
 
     /// Handles `DISCARD`. It also succeeds after a rejected `EXEC`, although that has already discarded the commands.

@@ -19,7 +19,7 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.Arguments;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.data.FailureReplies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
@@ -39,10 +39,10 @@ final class Flush implements KeyWalk.Visitor {
     private static final int KEYS_AT_ONCE = 128;
     /// The tolerance for clock differences between nodes. A value counts as written after the start of the command
     /// only if its timestamp is later by more than this.
-    private static final long CLOCKS_DIFFER_MILLIS = 500;
+    private static final long CLOCK_SKEW_MILLIS = 500;
 
     private final Call call;
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
     private final ShownCluster cluster;
     private final int lastDatabase;
     private KeyWalk walk;
@@ -53,7 +53,7 @@ final class Flush implements KeyWalk.Visitor {
     private long deleted;
     private long deletedBefore;
     private @Nullable Outcome failed;
-    private boolean isOver;
+    private boolean shouldStop;
     /// Whether keys may have been deleted in addition to those counted in `deleted`.
     private boolean mayHaveDeleted;
 
@@ -62,16 +62,16 @@ final class Flush implements KeyWalk.Visitor {
     private Predicate<Key> isKept = _ -> false;
 
     /// Whether concurrent commands may have moved old data to keys that the flush had already passed.
-    private boolean mayBeOutrun;
+    private boolean mayHaveMissedData;
 
-    Flush(Call call, DataSupplies supplies, ShownCluster cluster, int firstDatabase, int lastDatabase) {
+    Flush(Call call, DataDependencies dependencies, ShownCluster cluster, int firstDatabase, int lastDatabase) {
         this.call = call;
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.cluster = cluster;
         this.database = firstDatabase;
         this.lastDatabase = lastDatabase;
         this.walk = new KeyWalk(call, cluster, this, ScanCursor.START, firstDatabase);
-        this.beganMillis = supplies.expiryOptions().now();
+        this.beganMillis = dependencies.expiryOptions().now();
         Request request = call.request();
         boolean hasMode = request.size() == 2 && (request.is(1, "ASYNC") || request.is(1, "SYNC"));
         if (request.size() > 1 && !hasMode) {
@@ -80,7 +80,7 @@ final class Flush implements KeyWalk.Visitor {
     }
 
     void begin() {
-        walk.goOn();
+        walk.proceed();
     }
 
     /// Starts the flush by having these groups delete their own keys, which costs far less per key. The remaining
@@ -89,7 +89,7 @@ final class Flush implements KeyWalk.Visitor {
         new GroupFlush(call, plan, commands, timeoutMillis, first -> {
                     deleted = first.keys();
                     mayHaveDeleted = first.mayBeMore();
-                    mayBeOutrun = first.raft() == FlushCoordinator.Ending.FAILED;
+                    mayHaveMissedData = first.raft() == FlushCoordinator.Ending.FAILED;
                     if (first.raft() == FlushCoordinator.Ending.COMPLETE) {
                         isKept = key -> plan.groupOf(key) != null
                                 && !plan.namespaceOf(key).isPaxos();
@@ -105,21 +105,21 @@ final class Flush implements KeyWalk.Visitor {
         if (batch.isEmpty() && !keys.isEmpty()) {
             // Any number of kept keys may come before the next batch, so release their memory and renew the timeout.
             call.keepOnly(0);
-            isOver |= !call.renew();
+            shouldStop |= !call.renewTimeout();
         }
     }
 
     @Override
     public int wanted() {
-        return isOver ? 0 : Math.max(0, KEYS_AT_ONCE - batch.size());
+        return shouldStop ? 0 : Math.max(0, KEYS_AT_ONCE - batch.size());
     }
 
     @Override
     public void stopped() {
-        if (batch.isEmpty() && database < lastDatabase && !isOver) {
+        if (batch.isEmpty() && database < lastDatabase && !shouldStop) {
             database++;
             walk = new KeyWalk(call, cluster, this, ScanCursor.START, database);
-            walk.goOn();
+            walk.proceed();
             return;
         } else if (batch.isEmpty()) {
             call.answer(reply());
@@ -134,7 +134,7 @@ final class Flush implements KeyWalk.Visitor {
 
     private void read(Key key, Outcome outcome) {
         if (outcome instanceof Outcome.Read(var object)) {
-            if (wasThere(object)) {
+            if (existedAtStart(object)) {
                 call.submit(deleteOf(key, object.past()), this::deleted);
                 return;
             }
@@ -144,17 +144,17 @@ final class Flush implements KeyWalk.Visitor {
                 return;
             }
         } else {
-            note(outcome);
+            recordFailure(outcome);
         }
         finishOne();
     }
 
     /// Returns whether the key has a value that may have been written before the command started. A timestamp in the
     /// future comes from a wrong clock, so such a value counts too.
-    private boolean wasThere(StoredObject object) {
-        long nowMillis = supplies.expiryOptions().now();
+    private boolean existedAtStart(StoredObject object) {
+        long nowMillis = dependencies.expiryOptions().now();
         for (Sibling sibling : object.siblings()) {
-            long writtenMillis = HybridTime.millisOf(sibling.hybridTime()) - CLOCKS_DIFFER_MILLIS;
+            long writtenMillis = HybridTime.millisOf(sibling.hybridTime()) - CLOCK_SKEW_MILLIS;
             if (sibling.isValue() && (writtenMillis <= beganMillis || writtenMillis > nowMillis)) {
                 return true;
             }
@@ -163,19 +163,19 @@ final class Flush implements KeyWalk.Visitor {
     }
 
     private ClientOperation deleteOf(Key key, CausalPast past) {
-        return supplies.put(key, Mutation.of(null, Lifetime.PLAIN), past);
+        return dependencies.newWrite(key, Mutation.of(null, Lifetime.PLAIN), past);
     }
 
     private void deleted(Outcome outcome) {
         if (outcome instanceof Outcome.Written) {
             deleted++;
         } else {
-            note(outcome);
+            recordFailure(outcome);
         }
         finishOne();
     }
 
-    private void note(Outcome outcome) {
+    private void recordFailure(Outcome outcome) {
         failed = failed == null ? outcome : failed;
     }
 
@@ -183,9 +183,9 @@ final class Flush implements KeyWalk.Visitor {
         waiting--;
         if (waiting == 0) {
             call.keepOnly(0);
-            boolean isInVain = failed != null && deleted == deletedBefore;
-            isOver |= isInVain || (!call.renew() && !isAtEnd());
-            walk.goOn();
+            boolean madeNoProgress = failed != null && deleted == deletedBefore;
+            shouldStop |= madeNoProgress || (!call.renewTimeout() && !isAtEnd());
+            walk.proceed();
         }
     }
 
@@ -196,29 +196,29 @@ final class Flush implements KeyWalk.Visitor {
     /// Skips a partition that has no quorum. Any other error ends the command, because it may affect all partitions.
     @Override
     public void failed(Outcome outcome) {
-        note(outcome);
+        recordFailure(outcome);
         if (outcome instanceof Outcome.Failed(var failure) && failure == Failure.TOO_FEW_OWNERS) {
             walk.skipPartition();
         } else {
-            isOver = true;
+            shouldStop = true;
         }
-        walk.goOn();
+        walk.proceed();
     }
 
     private Reply reply() {
-        if (failed == null && mayBeOutrun) {
-            return fallenShort("a Raft group was unavailable, or a transaction kept its keys locked");
+        if (failed == null && mayHaveMissedData) {
+            return incompleteError("a Raft group was unavailable, or a transaction kept its keys locked");
         } else if (failed == null) {
-            return isOver ? fallenShort("the connection is closing") : Replies.OK;
+            return shouldStop ? incompleteError("the connection is closing") : Replies.OK;
         }
         Reply reason = FailureReplies.of(failed);
         if (deleted == 0 && !mayHaveDeleted) {
             return reason;
         }
-        return fallenShort(reason instanceof Reply.Failure(var code, var sentence) ? code + ", " + sentence : "");
+        return incompleteError(reason instanceof Reply.Failure(var code, var message) ? code + ", " + message : "");
     }
 
-    private Reply fallenShort(String reason) {
+    private Reply incompleteError(String reason) {
         return new Reply.Failure(
                 "UNKNOWN",
                 deleted + " keys were deleted, but others may remain; it is safe to retry (" + reason + ")");

@@ -49,7 +49,7 @@ final class GroupFlush implements FlushCoordinator.Host {
     private final Consumer<Deleted> then;
     private final ArrayDeque<Page> pages = new ArrayDeque<>();
     private FlushCoordinator.Ending raft = FlushCoordinator.Ending.FAILED;
-    private int open;
+    private int inFlight;
     private long keys;
     private boolean mayBeMore;
 
@@ -87,7 +87,7 @@ final class GroupFlush implements FlushCoordinator.Host {
 
     @Override
     public boolean isAwaited() {
-        return call.renew();
+        return call.renewTimeout();
     }
 
     @Override
@@ -100,11 +100,11 @@ final class GroupFlush implements FlushCoordinator.Host {
     }
 
     private void proceed() {
-        while (open < PAGES_AT_ONCE && !pages.isEmpty()) {
-            open++;
+        while (inFlight < PAGES_AT_ONCE && !pages.isEmpty()) {
+            inFlight++;
             sendPage(pages.remove());
         }
-        if (open == 0) {
+        if (inFlight == 0) {
             then.accept(new Deleted(keys, mayBeMore, raft));
         }
     }
@@ -116,7 +116,7 @@ final class GroupFlush implements FlushCoordinator.Host {
                 page.database(),
                 new GroupOperation.Command(command),
                 Replies.ZERO,
-                reply -> take(page, reply));
+                reply -> onPageReply(page, reply));
     }
 
     /// Sends an operation to a group. If no reply arrives and the operation may have been executed, `answered`
@@ -149,18 +149,18 @@ final class GroupFlush implements FlushCoordinator.Host {
     /// Handles the reply for one page, and queues the next page of the same group.
     ///
     /// @param reply the group's reply. If none arrived, it is nil if the page may have been deleted, and 0 otherwise
-    private void take(Page page, Reply reply) {
-        open--;
-        if (reply instanceof Reply.Listing(var parts)) {
-            keys += ((Reply.Whole) parts.getFirst()).value();
+    private void onPageReply(Page page, Reply reply) {
+        inFlight--;
+        if (reply instanceof Reply.Array(var parts)) {
+            keys += ((Reply.Int) parts.getFirst()).value();
             if (parts.size() > 1) {
-                pages.addFirst(new Page(page.group(), page.database(), ((Reply.Whole) parts.getLast()).value()));
+                pages.addFirst(new Page(page.group(), page.database(), ((Reply.Int) parts.getLast()).value()));
             }
         } else {
             mayBeMore |= reply.equals(Replies.NULL);
             pages.removeIf(other -> other.group().equals(page.group()));
         }
-        if (!call.renew()) {
+        if (!call.renewTimeout()) {
             pages.clear();
         }
         proceed();

@@ -19,7 +19,7 @@ final class KeyList implements KeyWalk.Visitor {
     private static final int PAGE_KEYS = 500;
     private static final int KEYS_MAX = 100_000;
     private static final long BYTES_MAX = 8 << 20;
-    private static final int BYTES_BESIDE_KEY = 32;
+    private static final int OVERHEAD_BYTES_PER_KEY = 32;
     private static final Reply TOO_MANY =
             Reply.error("more than " + KEYS_MAX + " keys match, or 8 MiB of them; use SCAN with MATCH instead");
     private static final Reply TOO_SLOW = new Reply.Failure(
@@ -39,7 +39,7 @@ final class KeyList implements KeyWalk.Visitor {
     }
 
     void begin() {
-        walk.goOn();
+        walk.proceed();
     }
 
     @Override
@@ -49,24 +49,24 @@ final class KeyList implements KeyWalk.Visitor {
             byte[] name = key.name();
             if (pattern.matches(name, limit)) {
                 found.add(Reply.bulk(name));
-                bytes += BYTES_BESIDE_KEY + name.length;
+                bytes += OVERHEAD_BYTES_PER_KEY + name.length;
             }
         }
         call.keepOnly(bytes);
     }
 
-    private boolean isTooMuch() {
+    private boolean exceedsLimit() {
         return found.size() > KEYS_MAX || bytes > BYTES_MAX;
     }
 
     @Override
     public int wanted() {
-        return isTooMuch() ? 0 : PAGE_KEYS;
+        return exceedsLimit() ? 0 : PAGE_KEYS;
     }
 
     @Override
     public void stopped() {
-        call.answer(isTooMuch() ? TOO_MANY : new Reply.Listing(found));
+        call.answer(exceedsLimit() ? TOO_MANY : new Reply.Array(found));
     }
 
     @Override

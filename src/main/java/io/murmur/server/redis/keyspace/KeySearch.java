@@ -42,7 +42,7 @@ public final class KeySearch implements KeyWalk.Visitor {
         }
         int database = Integer.numberOfTrailingZeros(databasesLeft);
         databasesLeft &= ~(1 << database);
-        new KeyWalk(call, cluster, this, ScanCursor.START_OF_ALL, database).goOn();
+        new KeyWalk(call, cluster, this, ScanCursor.START_OF_ALL, database).proceed();
     }
 
     @Override
@@ -50,7 +50,7 @@ public final class KeySearch implements KeyWalk.Visitor {
         keys.stream().filter(isWanted).findFirst().ifPresent(key -> found = key);
         call.keepOnly(0);
         // Give each page a new timeout. Otherwise a large namespace could never be searched.
-        var _ = call.renew();
+        var _ = call.renewTimeout();
     }
 
     @Override

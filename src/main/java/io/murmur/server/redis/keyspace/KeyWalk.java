@@ -25,7 +25,7 @@ import java.util.List;
 final class KeyWalk {
 
     /// The maximum number of partitions that are listed at once.
-    private static final int AT_ONCE_MAX = 64;
+    private static final int CONCURRENT_PARTITIONS_MAX = 64;
 
     /// Receives the keys of an iteration, and decides when it stops.
     interface Visitor {
@@ -51,11 +51,11 @@ final class KeyWalk {
     private final int database;
     private int slot;
     private long hash;
-    private int looks;
+    private int pagesRequested;
     private long shown;
-    private boolean looksAtOne;
+    private boolean listsOnePartition;
 
-    /// Creates an iteration over the selected database, from the cursor `from`. Call [#goOn] to start it.
+    /// Creates an iteration over the selected database, from the cursor `from`. Call [#proceed] to start it.
     KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor from) {
         this(call, shown, visitor, from, call.session().database());
     }
@@ -93,8 +93,8 @@ final class KeyWalk {
     }
 
     /// Returns the number of pages requested so far.
-    int looks() {
-        return looks;
+    int pagesRequested() {
+        return pagesRequested;
     }
 
     /// Skips the rest of the current partition.
@@ -104,7 +104,7 @@ final class KeyWalk {
     }
 
     /// Starts or continues the iteration, until the visitor wants no more keys or none are left.
-    void goOn() {
+    void proceed() {
         int wanted = visitor.wanted();
         List<Integer> chosen = wanted > 0 ? choose(wanted) : List.of();
         if (chosen.isEmpty()) {
@@ -114,14 +114,14 @@ final class KeyWalk {
         slot = partitions.firstSlotOf(chosen.getFirst());
         Outcome[] pages = new Outcome[chosen.size()];
         int[] waiting = {pages.length};
-        looks += pages.length;
+        pagesRequested += pages.length;
         for (int i = 0; i < pages.length; i++) {
             int index = i;
             call.submit(new ClientOperation.List(chosen.get(i), i == 0 ? hash : 0, wanted, database), outcome -> {
                 pages[index] = outcome;
                 waiting[0]--;
                 if (waiting[0] == 0) {
-                    show(chosen, Arrays.asList(pages));
+                    deliverPages(chosen, Arrays.asList(pages));
                 }
             });
         }
@@ -129,7 +129,7 @@ final class KeyWalk {
 
     /// Returns the partitions to list next. The list is empty at the end of the iteration.
     private List<Integer> choose(int wanted) {
-        long atOnce = looksAtOne ? 1 : Math.clamp(wanted * (long) looks / Math.max(1, shown), 1, AT_ONCE_MAX);
+        long atOnce = listsOnePartition ? 1 : Math.clamp(wanted * (long) pagesRequested / Math.max(1, shown), 1, CONCURRENT_PARTITIONS_MAX);
         List<Integer> chosen = new ArrayList<>();
         for (int partition = partitions.ofSlot(slot);
                 partition < partitions.count() && chosen.size() < atOnce;
@@ -152,14 +152,14 @@ final class KeyWalk {
 
     /// Passes the pages to the visitor in order. If one of several requests failed, it is retried alone, because the
     /// number of concurrent requests may have caused the failure.
-    private void show(List<Integer> chosen, List<Outcome> pages) {
-        looksAtOne = false;
+    private void deliverPages(List<Integer> chosen, List<Outcome> pages) {
+        listsOnePartition = false;
         for (int i = 0; i < pages.size(); i++) {
             if (i > 0) {
                 slot = partitions.firstSlotOf(chosen.get(i));
             }
             if (!(pages.get(i) instanceof Outcome.Listed(var keys, var nextHash, var last))) {
-                looksAtOne = true;
+                listsOnePartition = true;
                 if (pages.size() == 1) {
                     visitor.failed(pages.get(i));
                     return;
@@ -174,6 +174,6 @@ final class KeyWalk {
                 break;
             }
         }
-        goOn();
+        proceed();
     }
 }

@@ -10,7 +10,7 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.InnerCall;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.data.FailureReplies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Registers the commands that list, count or delete all keys, such as `SCAN`, `DBSIZE` and `FLUSHALL`.
 public final class KeyspaceCommands {
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
     private final ShownClusterCache cluster;
     private final Tracking tracking;
     private final @Nullable Groups groups;
@@ -34,16 +34,16 @@ public final class KeyspaceCommands {
 
     /// @param groups null if the node cannot have `raft` or `paxos` namespaces
     public KeyspaceCommands(
-            DataSupplies supplies, ShownClusterCache cluster, Tracking tracking, @Nullable Groups groups) {
+            DataDependencies dependencies, ShownClusterCache cluster, Tracking tracking, @Nullable Groups groups) {
         this.tracking = tracking;
         this.groups = groups;
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         this.cluster = cluster;
     }
 
     /// Registers the handlers of these commands.
     public void writeInto(CommandRegistry registry) {
-        registry.serveAfterEarlier("SCAN", call -> new Scan(call, supplies, slotsOf(call)).begin())
+        registry.serveAfterEarlier("SCAN", call -> new Scan(call, dependencies, slotsOf(call)).begin())
                 .serveAfterEarlier("DBSIZE", this::databaseSize)
                 .serveAfterEarlier("KEYS", call -> new KeyList(call, slotsOf(call)).begin())
                 .serveAfterEarlier("RANDOMKEY", call -> new RandomKey(call, slotsOf(call)).begin())
@@ -69,7 +69,7 @@ public final class KeyspaceCommands {
             tracking.flushed();
             return reply;
         });
-        Flush flush = new Flush(announced, supplies, shown, firstDatabase, lastDatabase);
+        Flush flush = new Flush(announced, dependencies, shown, firstDatabase, lastDatabase);
         if (groups == null) {
             flush.begin();
             return;
@@ -82,7 +82,7 @@ public final class KeyspaceCommands {
     }
 
     private ShownCluster slotsOf(Call call) {
-        return cluster.toList(call.session().mapReader());
+        return cluster.forListing(call.session().mapReader());
     }
 
     /// Executes `DBSIZE`. A client with an outdated slot map would add up the counts of the wrong nodes, so it gets
@@ -105,7 +105,7 @@ public final class KeyspaceCommands {
         }
         KeyCount.count(
                 call,
-                cluster.toCount(reader),
+                cluster.forCounting(reader),
                 false,
                 outcome -> call.answer(
                         outcome instanceof Outcome.Counted(var keys)

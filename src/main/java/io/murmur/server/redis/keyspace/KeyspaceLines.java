@@ -8,7 +8,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.machine.Key;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -27,30 +27,30 @@ public final class KeyspaceLines {
 
     private static final int SAMPLE = 64;
     private static final int READ_AT_ONCE = 8;
-    private static final long BYTES_ENOUGH = 1 << 20;
-    private static final long KEPT_MILLIS = 10_000;
+    private static final long SAMPLE_BYTES_MAX = 1 << 20;
+    private static final long CACHE_MILLIS = 10_000;
 
     /// The result of one sample.
     ///
-    /// @param shown the number of keys in the sample
+    /// @param sampleSize the number of keys in the sample
     /// @param expiring the number of sampled keys that expire
     /// @param averageMillis the average time until those keys expire
     /// @param atMillis the time at which the sample was taken
-    private record Found(int shown, int expiring, long averageMillis, long atMillis) {
+    private record SampleResult(int sampleSize, int expiring, long averageMillis, long atMillis) {
 
         String lineOf(int database, long keys) {
-            long expires = shown == 0 ? 0 : Math.round((double) keys * expiring / shown);
+            long expires = sampleSize == 0 ? 0 : Math.round((double) keys * expiring / sampleSize);
             return "db" + database + ":keys=" + keys + ",expires=" + expires + ",avg_ttl=" + averageMillis + "\r\n";
         }
     }
 
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
     private final ShownClusterCache cluster;
     /// The cached sample of each database, indexed by its number.
-    private final AtomicReferenceArray<@Nullable Found> last = new AtomicReferenceArray<>(Key.DATABASES);
+    private final AtomicReferenceArray<@Nullable SampleResult> last = new AtomicReferenceArray<>(Key.DATABASES);
 
-    public KeyspaceLines(DataSupplies supplies, ShownClusterCache cluster) {
-        this.supplies = supplies;
+    public KeyspaceLines(DataDependencies dependencies, ShownClusterCache cluster) {
+        this.dependencies = dependencies;
         this.cluster = cluster;
     }
 
@@ -74,8 +74,8 @@ public final class KeyspaceLines {
         StringBuilder known = new StringBuilder(lines);
         for (; database < cluster.databases(); database++) {
             long keys = all.in(database);
-            Found found = last.get(database);
-            boolean isRecent = found != null && supplies.expiryOptions().now() - found.atMillis() < KEPT_MILLIS;
+            SampleResult found = last.get(database);
+            boolean isRecent = found != null && dependencies.expiryOptions().now() - found.atMillis() < CACHE_MILLIS;
             if (keys > 0 && found != null && isRecent) {
                 known.append(found.lineOf(database, keys));
             } else if (keys > 0) {
@@ -108,7 +108,7 @@ public final class KeyspaceLines {
         private int begun;
         private int waiting;
         private long bytes;
-        private int shown;
+        private int sampleSize;
         private int expiring;
         private long millisLeft;
 
@@ -120,7 +120,7 @@ public final class KeyspaceLines {
         }
 
         void begin() {
-            new KeyWalk(call, cluster.current(), this, ScanCursor.START, database).goOn();
+            new KeyWalk(call, cluster.current(), this, ScanCursor.START, database).proceed();
         }
 
         @Override
@@ -157,30 +157,30 @@ public final class KeyspaceLines {
         private void add(Key key, Outcome outcome) {
             long end = Lifetime.PLAIN;
             if (outcome instanceof Outcome.Read(var object)) {
-                end = supplies.endOf(key, object);
+                end = dependencies.expiryOf(key, object);
                 bytes += object.weight();
             } else if (outcome instanceof Outcome.Described(var type, var expiresAt) && type != null) {
                 end = expiresAt < 0 ? Expiry.NEVER : expiresAt;
             }
-            shown += end == Lifetime.PLAIN ? 0 : 1;
+            sampleSize += end == Lifetime.PLAIN ? 0 : 1;
             if (end != Lifetime.PLAIN && end != Expiry.NEVER) {
                 expiring++;
-                millisLeft += Math.max(0, end - supplies.expiryOptions().now());
+                millisLeft += Math.max(0, end - dependencies.expiryOptions().now());
             }
             waiting--;
             if (waiting > 0) {
                 return;
             }
             call.keepOnly(0);
-            if (begun < chosen.size() && bytes < BYTES_ENOUGH) {
+            if (begun < chosen.size() && bytes < SAMPLE_BYTES_MAX) {
                 readMore();
             } else {
-                Found found = new Found(
-                        shown,
+                SampleResult found = new SampleResult(
+                        sampleSize,
                         expiring,
                         millisLeft / Math.max(1, expiring),
-                        supplies.expiryOptions().now());
-                last.set(database, keys > SAMPLE || bytes >= BYTES_ENOUGH ? found : null);
+                        dependencies.expiryOptions().now());
+                last.set(database, keys > SAMPLE || bytes >= SAMPLE_BYTES_MAX ? found : null);
                 then.accept(found.lineOf(database, keys));
             }
         }

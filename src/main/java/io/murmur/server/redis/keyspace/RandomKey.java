@@ -27,10 +27,10 @@ final class RandomKey implements KeyWalk.Visitor {
     RandomKey(Call call, ShownCluster cluster) {
         this.call = call;
         this.cluster = cluster;
-        this.walk = new KeyWalk(call, cluster, this, anywhere(cluster));
+        this.walk = new KeyWalk(call, cluster, this, randomPosition(cluster));
     }
 
-    private static ScanCursor anywhere(ShownCluster shown) {
+    private static ScanCursor randomPosition(ShownCluster shown) {
         List<Integer> partitions = shown.mine();
         ThreadLocalRandom random = ThreadLocalRandom.current();
         return partitions.isEmpty()
@@ -42,7 +42,7 @@ final class RandomKey implements KeyWalk.Visitor {
     }
 
     void begin() {
-        walk.goOn();
+        walk.proceed();
     }
 
     @Override
@@ -62,7 +62,7 @@ final class RandomKey implements KeyWalk.Visitor {
         if (wanted() > 0 && !isSecondRound) {
             isSecondRound = true;
             walk = new KeyWalk(call, cluster, this, ScanCursor.START);
-            walk.goOn();
+            walk.proceed();
             return;
         }
         int chosen = ThreadLocalRandom.current().nextInt(Math.max(1, candidates.size()));

@@ -14,7 +14,7 @@ import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.cluster.SlotShare;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.data.Arguments;
-import io.murmur.server.redis.data.DataSupplies;
+import io.murmur.server.redis.data.DataDependencies;
 import io.murmur.server.redis.data.FailureReplies;
 import io.murmur.server.redis.data.ReadCommands;
 import java.util.ArrayList;
@@ -35,13 +35,13 @@ final class Scan implements KeyWalk.Visitor {
     private static final int COUNT_MAX = 10_000;
     /// The maximum number of requests to partitions for one reply. It is high enough to list a small data set in a
     /// few replies, and low enough not to delay other clients.
-    private static final int LOOKS_MAX = 256;
+    private static final int PAGE_REQUESTS_MAX = 256;
     /// The maximum number of keys in a page with the `TYPE` option. Each of these keys is read, and all values must
     /// fit into memory.
     private static final int TYPED_COUNT_MAX = 64;
 
     private final Call call;
-    private final DataSupplies supplies;
+    private final DataDependencies dependencies;
     private final KeyWalk walk;
     private final List<Key> found = new ArrayList<>();
     private @Nullable GlobPattern pattern;
@@ -50,9 +50,9 @@ final class Scan implements KeyWalk.Visitor {
 
     private int listed;
 
-    Scan(Call call, DataSupplies supplies, ShownCluster cluster) {
+    Scan(Call call, DataDependencies dependencies, ShownCluster cluster) {
         this.call = call;
-        this.supplies = supplies;
+        this.dependencies = dependencies;
         Request request = call.request();
         ScanCursor from = positionOf(ScanCursor.parse(request.text(1)), cluster);
         this.walk = new KeyWalk(call, cluster, this, from);
@@ -94,24 +94,24 @@ final class Scan implements KeyWalk.Visitor {
     /// Returns the type of a key as `TYPE` shows it, or null if the read failed.
     private @Nullable String typeIn(Outcome outcome, Key key) {
         if (outcome instanceof Outcome.Described(var name, _)) {
-            return name == null ? ReadCommands.wordOf(null) : name;
+            return name == null ? ReadCommands.typeName(null) : name;
         }
-        return outcome instanceof Outcome.Read(var object) ? ReadCommands.wordOf(supplies.typeOf(key, object)) : null;
+        return outcome instanceof Outcome.Read(var object) ? ReadCommands.typeName(dependencies.typeOf(key, object)) : null;
     }
 
     /// Returns whether any key of this cluster can have the type `name`.
-    private boolean isServed(String name) {
-        boolean hasLeaders = !supplies.namespaces().current().all().stream().allMatch(Namespace::isLeaderless);
-        return Arrays.stream(KeyType.values()).map(ReadCommands::wordOf).anyMatch(name::equals)
+    private boolean isSupportedType(String name) {
+        boolean hasLeaders = !dependencies.namespaces().current().all().stream().allMatch(Namespace::isLeaderless);
+        return Arrays.stream(KeyType.values()).map(ReadCommands::typeName).anyMatch(name::equals)
                 || (hasLeaders
                         && Arrays.stream(CollectionType.values())
-                                .map(CollectionType::shown)
+                                .map(CollectionType::typeName)
                                 .anyMatch(name::equals));
     }
 
     void begin() {
-        if (type == null || isServed(type)) {
-            walk.goOn();
+        if (type == null || isSupportedType(type)) {
+            walk.proceed();
         } else {
             call.answer(page(ScanCursor.END));
         }
@@ -130,7 +130,7 @@ final class Scan implements KeyWalk.Visitor {
 
     @Override
     public int wanted() {
-        boolean isEnough = listed >= count || walk.looks() >= LOOKS_MAX;
+        boolean isEnough = listed >= count || walk.pagesRequested() >= PAGE_REQUESTS_MAX;
         if (isEnough) {
             return walk.hasMoved() ? 0 : COUNT_MAX;
         }
@@ -139,12 +139,12 @@ final class Scan implements KeyWalk.Visitor {
 
     @Override
     public void stopped() {
-        found.removeIf(key -> walk.isAhead(key, supplies.namespaces()));
+        found.removeIf(key -> walk.isAhead(key, dependencies.namespaces()));
         String wanted = type;
         if (wanted == null) {
             call.answer(page(walk.cursor()));
         } else {
-            new Sorting(wanted).begin();
+            new TypeFilter(wanted).begin();
         }
     }
 
@@ -156,18 +156,18 @@ final class Scan implements KeyWalk.Visitor {
     private Reply page(ScanCursor next) {
         List<Reply> shown = new ArrayList<>(found.size());
         found.forEach(key -> shown.add(Reply.bulk(key.name())));
-        return Reply.listing(Reply.bulk(next.toString()), new Reply.Listing(shown));
+        return Reply.array(Reply.bulk(next.toString()), new Reply.Array(shown));
     }
 
     /// Reads the keys of a page to find their types, and keeps the keys that have the requested type.
-    private final class Sorting {
+    private final class TypeFilter {
 
         private final String wanted;
         private final TreeSet<Key> others = new TreeSet<>();
         private int waiting = found.size();
         private @Nullable Outcome failed;
 
-        Sorting(String wanted) {
+        TypeFilter(String wanted) {
             this.wanted = wanted;
         }
 

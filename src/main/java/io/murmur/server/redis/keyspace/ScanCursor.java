@@ -37,14 +37,14 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
     private static final long MARK_OF_ALL = 1L << 52;
     private static final int EARLIER_HASH_BITS = 50;
     private static final int SHARE_SHIFT = 50;
-    private static final int BITS_BEHIND_SLOT = 36;
+    private static final int BITS_AFTER_SLOT = 36;
     private static final int FEW_NODES_BITS = 4;
     private static final int MANY_NODES_BITS = 10;
 
     /// Returns the last position at or before the given one that a cursor can represent.
     static ScanCursor at(SlotShare share, int slot, long hash) {
-        int cut = Long.SIZE - (share.equals(SlotShare.ALL) ? HASH_BITS_OF_ALL : BITS_BEHIND_SLOT - 2 * bitsOf(share));
-        return new ScanCursor(share, slot, hash >>> cut << cut);
+        int droppedBits = Long.SIZE - (share.equals(SlotShare.ALL) ? HASH_BITS_OF_ALL : BITS_AFTER_SLOT - 2 * bitsOf(share));
+        return new ScanCursor(share, slot, hash >>> droppedBits << droppedBits);
     }
 
     private static int bitsOf(SlotShare share) {
@@ -77,9 +77,9 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
     }
 
     private static ScanCursor ofShare(long bits, int nodeBits) {
-        int slot = (int) (bits >>> BITS_BEHIND_SLOT) & (END_SLOT - 1);
+        int slot = (int) (bits >>> BITS_AFTER_SLOT) & (END_SLOT - 1);
         int nodes = (int) bits & ((1 << (2 * nodeBits)) - 1);
-        long hash = bits >>> (2 * nodeBits) << (Long.SIZE - BITS_BEHIND_SLOT + 2 * nodeBits);
+        long hash = bits >>> (2 * nodeBits) << (Long.SIZE - BITS_AFTER_SLOT + 2 * nodeBits);
         return new ScanCursor(new SlotShare(nodes >>> nodeBits, nodes & ((1 << nodeBits) - 1)), slot, hash);
     }
 
@@ -101,8 +101,8 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
         long layout = nodeBits == FEW_NODES_BITS ? 1 : 2;
         long nodes = (long) share.node() << nodeBits | share.without();
         return Long.toString(layout << SHARE_SHIFT
-                | (long) slot << BITS_BEHIND_SLOT
-                | hash >>> (Long.SIZE - BITS_BEHIND_SLOT + 2 * nodeBits) << (2 * nodeBits)
+                | (long) slot << BITS_AFTER_SLOT
+                | hash >>> (Long.SIZE - BITS_AFTER_SLOT + 2 * nodeBits) << (2 * nodeBits)
                 | nodes);
     }
 }

@@ -33,7 +33,7 @@ final class SlotCommands {
     }
 
     void count(Call call) {
-        new Walk(call, Integer.MAX_VALUE, false).look(0);
+        new Walk(call, Integer.MAX_VALUE, false).requestPage(0);
     }
 
     void keys(Call call) {
@@ -41,7 +41,7 @@ final class SlotCommands {
         if (walk.limit == 0) {
             walk.answer();
         } else {
-            walk.look(0);
+            walk.requestPage(0);
         }
     }
 
@@ -51,26 +51,26 @@ final class SlotCommands {
         private final Call call;
         private final int slot;
         private final int limit;
-        private final boolean keeps;
+        private final boolean collectsKeys;
         private final List<Reply> kept = new ArrayList<>();
         private final ArrayDeque<Integer> partitions = new ArrayDeque<>();
         private long count;
 
-        Walk(Call call, int limit, boolean keeps) {
+        Walk(Call call, int limit, boolean collectsKeys) {
             this.call = call;
             this.slot = call.request().number(2, 0, SlotHash.SLOTS - 1);
             this.limit = limit;
-            this.keeps = keeps;
+            this.collectsKeys = collectsKeys;
             int own = cluster.current().snapshot().partitions().ofSlot(slot);
             partitions.add(own);
             mixed.get().stream().filter(other -> other != own).forEach(partitions::add);
         }
 
-        void look(long fromHash) {
-            call.submit(new ClientOperation.List(partitions.element(), fromHash, PAGE_KEYS, 0), this::looked);
+        void requestPage(long fromHash) {
+            call.submit(new ClientOperation.List(partitions.element(), fromHash, PAGE_KEYS, 0), this::onPage);
         }
 
-        private void looked(Outcome outcome) {
+        private void onPage(Outcome outcome) {
             if (!(outcome instanceof Outcome.Listed(var keys, var nextHash, var last))) {
                 call.answer(FailureReplies.of(outcome));
                 return;
@@ -78,7 +78,7 @@ final class SlotCommands {
             for (Key key : keys) {
                 if (key.slot() == slot && count < limit) {
                     count++;
-                    if (keeps) {
+                    if (collectsKeys) {
                         kept.add(Reply.bulk(key.bytes()));
                     }
                 }
@@ -88,13 +88,13 @@ final class SlotCommands {
             }
             if (partitions.isEmpty() || count >= limit) {
                 answer();
-            } else if (call.renew()) {
-                look(last ? 0 : nextHash);
+            } else if (call.renewTimeout()) {
+                requestPage(last ? 0 : nextHash);
             }
         }
 
         void answer() {
-            call.answer(keeps ? new Reply.Listing(kept) : Reply.number(count));
+            call.answer(collectsKeys ? new Reply.Array(kept) : Reply.number(count));
         }
     }
 }

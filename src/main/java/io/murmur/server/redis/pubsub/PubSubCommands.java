@@ -30,12 +30,12 @@ public final class PubSubCommands {
     private final int nameBytesMax;
     /// Whether `PUBSUB` reports the subscribers of all nodes. On the cluster port it reports only those of this node,
     /// because Redis Cluster clients send `PUBSUB` to every node and add up the replies.
-    private final boolean countsEverywhere;
+    private final boolean countsAllNodes;
 
     public PubSubCommands(Broker broker, ServerMode mode, int keyBytesMax) {
         this.broker = broker;
         this.nameBytesMax = keyBytesMax + PREFIX_BYTES;
-        this.countsEverywhere = mode == ServerMode.STANDALONE;
+        this.countsAllNodes = mode == ServerMode.STANDALONE;
     }
 
     /// Registers the handlers of these commands.
@@ -100,7 +100,7 @@ public final class PubSubCommands {
                     "unknown subcommand or wrong number of arguments for '" + request.text(1) + "'. Try PUBSUB HELP.");
         }
         GlobPattern pattern = new GlobPattern(request.size() == 3 ? name(request, 2) : new byte[] {'*'});
-        return new Reply.Listing(broker.topics(kind, countsEverywhere).stream()
+        return new Reply.Array(broker.topics(kind, countsAllNodes).stream()
                 .map(topic -> topic.name().bytes())
                 .filter(pattern::matches)
                 .map(Reply::bulk)
@@ -111,13 +111,13 @@ public final class PubSubCommands {
         List<Reply> pairs = new ArrayList<>();
         for (Topic topic : topics(request, 2, kind)) {
             pairs.add(Reply.bulk(topic.name().bytes()));
-            pairs.add(Reply.number(broker.subscribers(topic, countsEverywhere)));
+            pairs.add(Reply.number(broker.subscribers(topic, countsAllNodes)));
         }
-        return new Reply.Listing(pairs);
+        return new Reply.Array(pairs);
     }
 
     private Reply patterns() {
-        return Reply.number(broker.topics(Topic.Kind.PATTERN, countsEverywhere).size());
+        return Reply.number(broker.topics(Topic.Kind.PATTERN, countsAllNodes).size());
     }
 
     private List<Topic> topics(Request request, int from, Topic.Kind kind) {

@@ -33,7 +33,7 @@ final class MasterChoice {
     private long preferredSinceMillis;
 
     /// The node that clients must leave; null if there is no change to announce.
-    private Topology.@Nullable Member left;
+    private Topology.@Nullable Member formerMaster;
 
     private long announceAtMillis;
     private boolean isCutOff;
@@ -43,17 +43,17 @@ final class MasterChoice {
     ///
     /// @param members all members, starting with the preferred one
     /// @param nowMillis the current monotonic time
-    void look(List<Topology.Member> members, boolean isCutOffNow, long nowMillis) {
+    void update(List<Topology.Member> members, boolean isCutOffNow, long nowMillis) {
         List<Topology.Member> before = eligible;
         eligible = members.stream().filter(Topology.Member::isEligible).toList();
-        if (!eligible.isEmpty() && (before.isEmpty() || !before.getFirst().isAt(eligible.getFirst()))) {
+        if (!eligible.isEmpty() && (before.isEmpty() || !before.getFirst().hasSameAddressAs(eligible.getFirst()))) {
             preferredSinceMillis = nowMillis;
         }
         // Announce every node that stops being eligible. Another sentinel may have named it as the master, and some
         // clients ask again only after an announcement.
         for (Topology.Member member : before) {
-            if (eligible.stream().noneMatch(member::isAt)) {
-                noteLeft(member, nowMillis);
+            if (eligible.stream().noneMatch(member::hasSameAddressAs)) {
+                scheduleAnnouncement(member, nowMillis);
             }
         }
         choose(nowMillis);
@@ -66,7 +66,7 @@ final class MasterChoice {
     private void choose(long nowMillis) {
         Topology.Member last = master;
         if (last != null
-                && eligible.stream().anyMatch(last::isAt)
+                && eligible.stream().anyMatch(last::hasSameAddressAs)
                 && nowMillis - preferredSinceMillis < SETTLE_MILLIS) {
             return;
         }
@@ -74,13 +74,13 @@ final class MasterChoice {
         master = next;
         if (last == null) {
             announceAtMillis = nowMillis + ANNOUNCE_MILLIS;
-        } else if (next == null || !next.isAt(last)) {
-            noteLeft(last, nowMillis);
+        } else if (next == null || !next.hasSameAddressAs(last)) {
+            scheduleAnnouncement(last, nowMillis);
         }
     }
 
-    private void noteLeft(Topology.Member member, long nowMillis) {
-        left = member;
+    private void scheduleAnnouncement(Topology.Member member, long nowMillis) {
+        formerMaster = member;
         announceAtMillis = nowMillis + ANNOUNCE_MILLIS;
     }
 
@@ -92,11 +92,11 @@ final class MasterChoice {
     /// Returns the change that must be announced now, or null if there is none. Each change is returned only once.
     @Nullable
     Switch takeSwitch(long nowMillis) {
-        Topology.Member from = left;
+        Topology.Member from = formerMaster;
         if (from == null || master == null || nowMillis < announceAtMillis) {
             return null;
         }
-        left = null;
+        formerMaster = null;
         return new Switch(from, master);
     }
 

@@ -33,7 +33,7 @@ public final class Sentinel {
     ///
     /// @param master null if no node is eligible
     /// @param members the members that have a plain port
-    record Sight(Topology.@Nullable Member master, List<Topology.Member> members) {}
+    record State(Topology.@Nullable Member master, List<Topology.Member> members) {}
 
     private final List<String> names;
     private final TopologyView view;
@@ -61,7 +61,7 @@ public final class Sentinel {
     }
 
     /// Records that a client uses this master name.
-    synchronized void noteClientOf(String name) {
+    synchronized void recordClientOf(String name) {
         view.noteSentinelClient();
         if (name.length() <= NAME_LENGTH_MAX && announced.size() < names.size() + OTHER_NAMES_MAX) {
             announced.add(name);
@@ -69,12 +69,12 @@ public final class Sentinel {
     }
 
     /// Updates the choice of the master, and returns the current state.
-    synchronized Sight look() {
+    synchronized State refresh() {
         List<Topology.Member> members = view.membersByPreference().stream()
                 .filter(member -> member.plainPort() > 0)
                 .toList();
-        choice.look(members, view.isCutOff(), nowMillis());
-        return new Sight(choice.master(), members);
+        choice.update(members, view.isCutOff(), nowMillis());
+        return new State(choice.master(), members);
     }
 
     /// Returns the master. If there is none and this node is cut off, returns a guess. Returns null if there is
@@ -82,12 +82,12 @@ public final class Sentinel {
     ///
     /// The guess rotates through the nodes that were serving when this node lost contact, because the majority is
     /// among them. If they got no address, Lettuce and node-redis would keep asking the same sentinel.
-    synchronized Topology.@Nullable Member masterOrGuess(Sight sight) {
-        if (sight.master() != null || !view.isCutOff()) {
-            return sight.master();
+    synchronized Topology.@Nullable Member masterOrGuess(State state) {
+        if (state.master() != null || !view.isCutOff()) {
+            return state.master();
         }
         List<Topology.Member> lost =
-                sight.members().stream().filter(Topology.Member::isServing).toList();
+                state.members().stream().filter(Topology.Member::isServing).toList();
         return lost.isEmpty() ? null : lost.get(Math.floorMod(guesses++, lost.size()));
     }
 
@@ -96,13 +96,13 @@ public final class Sentinel {
         if (!view.hasSentinelClients()) {
             return;
         }
-        Sight sight = look();
+        State state = refresh();
         MasterChoice.Switch change = choice.takeSwitch(nowMillis());
         if (change != null) {
             announce(change);
         }
         if (choice.takeDisconnect(nowMillis())) {
-            sight.members().stream().filter(member -> member.node().self()).forEach(this::disconnectClients);
+            state.members().stream().filter(member -> member.node().self()).forEach(this::disconnectClients);
         }
     }
 

@@ -24,7 +24,7 @@ public final class SentinelCommands {
     private static final Reply WRONG_PORT =
             Reply.error("SENTINEL is served on the plain port (murmur.ports.single), not on the cluster port");
     private static final Reply NO_MASTER = Reply.error("this sentinel knows of no node that is ready; ask another sentinel");
-    private static final Reply MASTER_ROLE = Reply.listing(Reply.bulk("master"), Replies.ZERO, Replies.EMPTY);
+    private static final Reply MASTER_ROLE = Reply.array(Reply.bulk("master"), Replies.ZERO, Replies.EMPTY);
     private static final Reply NOT_FOR_PROBES = Reply.error("StackExchange.Redis must use Murmur without serviceName");
     private static final int NAME_AT = 2;
 
@@ -76,12 +76,12 @@ public final class SentinelCommands {
     /// Returns the reply to `ROLE`. Every eligible node reports itself as a master, because another sentinel may have
     /// named it.
     private Reply role() {
-        Sentinel.Sight sight = sentinel.look();
-        if (sight.members().stream().anyMatch(member -> member.node().self() && member.isEligible())) {
+        Sentinel.State state = sentinel.refresh();
+        if (state.members().stream().anyMatch(member -> member.node().self() && member.isEligible())) {
             return MASTER_ROLE;
         }
-        Topology.Member master = sight.master();
-        return Reply.listing(
+        Topology.Member master = state.master();
+        return Reply.array(
                 Reply.bulk("slave"),
                 Reply.bulk(master == null ? "?" : master.node().host()),
                 Reply.number(master == null ? 0 : master.plainPort()),
@@ -90,39 +90,39 @@ public final class SentinelCommands {
     }
 
     private Reply address(Request request) {
-        sentinel.noteClientOf(request.text(NAME_AT));
-        Topology.Member master = sentinel.masterOrGuess(sentinel.look());
+        sentinel.recordClientOf(request.text(NAME_AT));
+        Topology.Member master = sentinel.masterOrGuess(sentinel.refresh());
         return master == null
-                ? new Reply.NoListing()
+                ? new Reply.NullArray()
                 : Reply.texts(List.of(master.node().host(), Integer.toString(master.plainPort())));
     }
 
     private Reply master(Request request) {
         String name = request.text(NAME_AT);
-        sentinel.noteClientOf(name);
-        Sentinel.Sight sight = sentinel.look();
-        Topology.Member master = sentinel.masterOrGuess(sight);
-        return master == null ? NO_MASTER : masterEntry(name, master, true, sight);
+        sentinel.recordClientOf(name);
+        Sentinel.State state = sentinel.refresh();
+        Topology.Member master = sentinel.masterOrGuess(state);
+        return master == null ? NO_MASTER : masterEntry(name, master, true, state);
     }
 
     /// Returns the reply to `SENTINEL MASTERS`. If there is no master, it shows this node as a master that is down.
     /// redis-py then asks the next sentinel.
     private Reply masters() {
-        sentinel.names().forEach(sentinel::noteClientOf);
-        Sentinel.Sight sight = sentinel.look();
-        Topology.Member master = sight.master();
+        sentinel.names().forEach(sentinel::recordClientOf);
+        Sentinel.State state = sentinel.refresh();
+        Topology.Member master = state.master();
         List<Topology.Member> shown = master != null
                 ? List.of(master)
-                : sight.members().stream()
+                : state.members().stream()
                         .filter(member -> member.node().self())
                         .toList();
-        return new Reply.Listing(sentinel.names().stream()
-                .flatMap(name -> shown.stream().map(member -> masterEntry(name, member, master != null, sight)))
+        return new Reply.Array(sentinel.names().stream()
+                .flatMap(name -> shown.stream().map(member -> masterEntry(name, member, master != null, state)))
                 .toList());
     }
 
-    private Reply masterEntry(String name, Topology.Member master, boolean isUp, Sentinel.Sight sight) {
-        int members = sight.members().size();
+    private Reply masterEntry(String name, Topology.Member master, boolean isUp, Sentinel.State state) {
+        int members = state.members().size();
         return entry(
                 name,
                 master,
@@ -139,10 +139,10 @@ public final class SentinelCommands {
     }
 
     private Reply replicas() {
-        Sentinel.Sight sight = sentinel.look();
-        Topology.Member master = sight.master();
-        return new Reply.Listing(sight.members().stream()
-                .filter(member -> master == null || !member.isAt(master))
+        Sentinel.State state = sentinel.refresh();
+        Topology.Member master = state.master();
+        return new Reply.Array(state.members().stream()
+                .filter(member -> master == null || !member.hasSameAddressAs(master))
                 .map(member -> entry(
                         member.node().host() + ":" + member.plainPort(),
                         member,
@@ -156,7 +156,7 @@ public final class SentinelCommands {
     }
 
     private Reply sentinels() {
-        return new Reply.Listing(sentinel.look().members().stream()
+        return new Reply.Array(sentinel.refresh().members().stream()
                 .filter(member -> !member.node().self())
                 .map(member -> entry(
                         member.node().shownId(),
@@ -179,7 +179,7 @@ public final class SentinelCommands {
         fields.put("runid", member.node().shownId());
         fields.put("flags", flags);
         fields.putAll(new TreeMap<>(more));
-        return new Reply.Pairs(fields.entrySet().stream()
+        return new Reply.Map(fields.entrySet().stream()
                 .flatMap(field -> Stream.of(
                         Reply.bulk(field.getKey()), Reply.bulk(field.getValue().toString())))
                 .toList());

@@ -20,7 +20,7 @@ public final class GroupOrder {
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /// The number of commands that were sent and have no reply yet.
-    private int open;
+    private int inFlight;
     /// The group of the commands in flight; null if they are in several groups, or in a group that does not preserve
     /// the order.
     private @Nullable GroupId group;
@@ -32,30 +32,30 @@ public final class GroupOrder {
     /// command has its reply.
     ///
     /// @param keepsOrder whether the group executes commands in the order in which they are sent
-    public void submit(GroupId wanted, boolean isRead, boolean keepsOrder, Runnable start) {
+    public void submit(GroupId target, boolean isRead, boolean keepsOrder, Runnable start) {
         hasWritten |= !isRead;
-        Waiting one = new Waiting(wanted, isRead, keepsOrder, start);
-        if (waiting.isEmpty() && mayStart(one)) {
-            start(one);
+        Waiting command = new Waiting(target, isRead, keepsOrder, start);
+        if (waiting.isEmpty() && mayStart(command)) {
+            start(command);
         } else {
-            waiting.add(one);
+            waiting.add(command);
         }
     }
 
-    private boolean mayStart(Waiting one) {
-        return open == 0 || (one.keepsOrder() && one.group().equals(group)) || (areReads && one.isRead());
+    private boolean mayStart(Waiting command) {
+        return inFlight == 0 || (command.keepsOrder() && command.group().equals(group)) || (areReads && command.isRead());
     }
 
-    private void start(Waiting one) {
-        group = one.keepsOrder() && (open == 0 || one.group().equals(group)) ? one.group() : null;
-        areReads = one.isRead() && (open == 0 || areReads);
-        open++;
-        one.start().run();
+    private void start(Waiting command) {
+        group = command.keepsOrder() && (inFlight == 0 || command.group().equals(group)) ? command.group() : null;
+        areReads = command.isRead() && (inFlight == 0 || areReads);
+        inFlight++;
+        command.start().run();
     }
 
     /// Records that a command has its reply, and starts the waiting commands that may be sent now.
     public void ended() {
-        open--;
+        inFlight--;
         for (Waiting next = waiting.peek(); next != null && mayStart(next); next = waiting.peek()) {
             waiting.remove();
             start(next);

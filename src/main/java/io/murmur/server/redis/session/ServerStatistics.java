@@ -12,8 +12,8 @@ public final class ServerStatistics {
     private final LongAdder errors = new LongAdder();
     private final LongAdder accepted = new LongAdder();
     private final LongAdder rejected = new LongAdder();
-    private final LongAdder garbage = new LongAdder();
-    private final LongAdder cut = new LongAdder();
+    private final LongAdder protocolErrors = new LongAdder();
+    private final LongAdder evicted = new LongAdder();
     private final LongAdder bytesIn = new LongAdder();
     private final LongAdder bytesOut = new LongAdder();
     private final RefusedSelects refusedSelects = new RefusedSelects();
@@ -73,14 +73,14 @@ public final class ServerStatistics {
     }
 
     /// Returns the counter of connections that were closed because the client did not send valid RESP.
-    public LongAdder garbage() {
-        return garbage;
+    public LongAdder protocolErrors() {
+        return protocolErrors;
     }
 
     /// Returns the counter of connections that were closed because the client did not read its replies or used too
     /// much memory.
-    public LongAdder cut() {
-        return cut;
+    public LongAdder evicted() {
+        return evicted;
     }
 
     /// Returns the programs that tried to select a database that is not enabled.

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
 
     /// The placeholder user of a connection that has not logged in. No real user can have this password hash.
-    private static final User NOBODY = User.of(User.DEFAULT, "off #nobody");
+    private static final User NOT_LOGGED_IN = User.of(User.DEFAULT, "off #nobody");
 
     private final long id;
     private final String remote;
@@ -36,8 +36,8 @@ public final class Session {
     private final SessionLink link;
     private final MapReader mapReader;
     private long commands;
-    private volatile User user = NOBODY;
-    private volatile @Nullable User checked = NOBODY;
+    private volatile User user = NOT_LOGGED_IN;
+    private volatile @Nullable User restrictedUser = NOT_LOGGED_IN;
     private volatile @Nullable UserUsage usage;
     private boolean isClosed;
     private volatile String name = "";
@@ -64,7 +64,7 @@ public final class Session {
     private volatile WatchedKeys watched = WatchedKeys.NONE;
     private final SessionBuffers buffers = new SessionBuffers();
     private volatile boolean isBlocked;
-    private String unwatchable = "";
+    private String unwatchableHint = "";
 
     /// @param remote the client's address as `host:port`
     /// @param local the server's address as `host:port`
@@ -82,7 +82,7 @@ public final class Session {
     /// Resets all settings, for `RESET`. The connection is logged in as the default user afterwards if that user
     /// needs no password.
     public void reset(SessionDirectory directory) {
-        become(NOBODY, null);
+        switchUser(NOT_LOGGED_IN, null);
         refresh(directory);
         name = "";
         protocol = RespVersion.RESP2;
@@ -101,7 +101,7 @@ public final class Session {
     /// Returns whether the connection is logged in. That includes the automatic login as a default user without a
     /// password.
     public boolean hasLoggedIn() {
-        return !user.equals(NOBODY);
+        return !user.equals(NOT_LOGGED_IN);
     }
 
     /// Returns the user. Before login, this is a placeholder that is named `default` and has no permissions.
@@ -110,8 +110,8 @@ public final class Session {
     }
 
     /// Returns the user whose permissions must be checked for each command, or null if the user has no restrictions.
-    public @Nullable User checked() {
-        return checked;
+    public @Nullable User restrictedUser() {
+        return restrictedUser;
     }
 
     /// Returns the resources that the user occupies on this node, or null if the user has no limits.
@@ -121,26 +121,26 @@ public final class Session {
 
     /// Logs the connection in as `known`. Returns false if that user has reached its connection limit.
     public boolean logIn(User known, SessionDirectory directory) {
-        boolean hasRoom = become(known, directory.usageOf(known.name()));
+        boolean isAccepted = switchUser(known, directory.usageOf(known.name()));
         // The user may have been changed since the password was checked.
         refresh(directory);
-        return hasRoom;
+        return isAccepted;
     }
 
     /// Switches to another user or to a new version of the same user. Returns false if the connection cannot be
     /// counted for that user, because the user's connection limit is reached or the connection is closed.
-    private synchronized boolean become(User now, @Nullable UserUsage itsUsage) {
-        if (itsUsage != usage) {
-            if (isClosed || (itsUsage != null && !itsUsage.enter())) {
+    private synchronized boolean switchUser(User now, @Nullable UserUsage newUsage) {
+        if (newUsage != usage) {
+            if (isClosed || (newUsage != null && !newUsage.tryAddConnection())) {
                 return false;
             }
             if (usage != null) {
-                usage.leave();
+                usage.removeConnection();
             }
-            usage = itsUsage;
+            usage = newUsage;
         }
         user = now;
-        checked = now.isUnlimited() && now.mayUseAllChannels() && itsUsage == null ? null : now;
+        restrictedUser = now.isUnlimited() && now.mayUseAllChannels() && newUsage == null ? null : now;
         return true;
     }
 
@@ -149,10 +149,10 @@ public final class Session {
     synchronized void refresh(SessionDirectory directory) {
         User now = directory.users().find(user.name());
         if (now == null) {
-            become(User.blank(user.name()), usage);
+            switchUser(User.blank(user.name()), usage);
             link.drain();
         } else if (hasLoggedIn() || (now.isOn() && now.needsNoPassword())) {
-            become(now, directory.usageOf(now.name()));
+            switchUser(now, directory.usageOf(now.name()));
             Subscriber known = subscriber;
             if (known != null && !now.mayUseAllChannels()) {
                 known.unlessAll(
@@ -164,7 +164,7 @@ public final class Session {
 
     /// Releases the session when its connection is closed. The connection stops counting towards its user's limit.
     synchronized void close() {
-        become(NOBODY, null);
+        switchUser(NOT_LOGGED_IN, null);
         isClosed = true;
         mapReader.close();
         stopTracking();
@@ -260,12 +260,12 @@ public final class Session {
         findsNodes = true;
     }
 
-    public void nameLibrary(String to) {
+    public void setLibraryName(String to) {
         isIntroduced = true;
         libraryName = to;
     }
 
-    public void versionLibrary(String to) {
+    public void setLibraryVersion(String to) {
         libraryVersion = to;
     }
 
@@ -274,7 +274,7 @@ public final class Session {
     }
 
     /// Sets the protocol version, for `HELLO`.
-    public void speak(RespVersion in) {
+    public void setProtocol(RespVersion in) {
         isIntroduced = true;
         protocol = in;
     }
@@ -283,7 +283,7 @@ public final class Session {
         return replyMode;
     }
 
-    public void want(ReplyMode mode) {
+    public void setReplyMode(ReplyMode mode) {
         replyMode = mode;
     }
 
@@ -323,7 +323,7 @@ public final class Session {
     public Reply queue(@Nullable CommandFacts facts) {
         Transaction open = transaction;
         if (open != null && facts != null && !facts.keys().hasAny()) {
-            open.addForeign(facts.name());
+            open.addUnsupported(facts.name());
         } else if (open != null) {
             open.add();
         }
@@ -349,7 +349,7 @@ public final class Session {
             return error;
         }
         open.refuse(failure);
-        return Transaction.isToldAtOnce(failure) ? failure : Replies.QUEUED;
+        return Transaction.isReportedAtOnce(failure) ? failure : Replies.QUEUED;
     }
 
     /// Returns what this node knows about the client's slot map.
@@ -370,20 +370,20 @@ public final class Session {
     /// Records that `WATCH` or the open transaction uses a key without a leader, so that `EXEC` can name the key's
     /// namespace in its error.
     ///
-    /// @param sentence the text that names the namespace
-    public void noteLeaderless(String sentence) {
+    /// @param namespaceHint the text that names the namespace
+    public void noteLeaderless(String namespaceHint) {
         Transaction open = transaction;
         if (open != null) {
-            open.noteLeaderless(sentence);
+            open.noteLeaderless(namespaceHint);
         } else {
-            unwatchable = " " + sentence;
+            unwatchableHint = " " + namespaceHint;
         }
     }
 
     /// Returns the text that names the namespace of the last watched key without a leader. It is appended to error
     /// messages.
-    public String unwatchable() {
-        return unwatchable;
+    public String unwatchableHint() {
+        return unwatchableHint;
     }
 
     /// Returns the watched keys, which must not change before `EXEC`.
@@ -402,7 +402,7 @@ public final class Session {
     }
 
     /// Starts a causal session, or ends it if `session` is null.
-    public void follow(@Nullable CausalSession session) {
+    public void setCausalSession(@Nullable CausalSession session) {
         causal = session;
     }
 
@@ -512,7 +512,7 @@ public final class Session {
     }
 
     /// Records the last command, for `CLIENT LIST`.
-    public void noteCommand(String shownName, long nowMillis) {
+    public void recordCommand(String shownName, long nowMillis) {
         commands++;
         if (!Objects.equals(lastCommand, shownName)) {
             lastCommand = shownName;
@@ -568,7 +568,7 @@ public final class Session {
     /// invalid name would break the format of `CLIENT LIST`.
     ///
     /// @param what the subject of the error message
-    public static @Nullable String faultOfName(String text, String what) {
+    public static @Nullable String validateName(String text, String what) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < '!' || text.charAt(i) > '~') {
                 return what + " cannot contain spaces, newlines or special characters.";

@@ -19,7 +19,7 @@ public final class SessionBuffers {
     /// @param input the bytes that were received but not yet started as commands
     /// @param commands the bytes of pending commands, including replies that wait for earlier replies
     /// @param transaction the bytes of the commands queued since `MULTI`
-    public void noteRequests(long input, long commands, long transaction) {
+    public void setRequestBytes(long input, long commands, long transaction) {
         figures.setOpaque(INPUT, input);
         figures.setOpaque(COMMANDS, commands);
         figures.setOpaque(TRANSACTION, transaction);
@@ -29,7 +29,7 @@ public final class SessionBuffers {
     ///
     /// @param bytes the size of the unsent replies and pushes
     /// @param pushes the number of messages that wait in the subscriber's mailbox
-    public void noteOutput(long bytes, long pushes) {
+    public void setOutput(long bytes, long pushes) {
         figures.setOpaque(OUTPUT, bytes);
         figures.setOpaque(PUSHES, pushes);
     }

@@ -32,7 +32,7 @@ public final class Transaction {
     private static final Pattern FLUSH = Pattern.compile("flush(?:db|all)", Pattern.CASE_INSENSITIVE);
 
     /// The error for keys that one command or transaction cannot use together.
-    public static final Reply.Failure SPREAD =
+    public static final Reply.Failure CROSS_SLOT =
             new Reply.Failure("CROSSSLOT", "Keys in request don't hash to the same slot");
 
     /// A command that waits for `EXEC`.
@@ -50,16 +50,16 @@ public final class Transaction {
     private int database;
     private final AtomicInteger queued = new AtomicInteger();
     /// The first error of a queued command; null if there was none.
-    private Reply.@Nullable Failure fault;
+    private Reply.@Nullable Failure firstError;
     /// The name of the first keyless command that a transaction cannot contain.
-    private String foreign = "";
+    private String firstUnsupported = "";
     /// The number of keyless commands that a transaction cannot contain.
-    private int foreigners;
+    private int unsupportedCount;
     private boolean mayFlush;
     private @Nullable GroupPlan firstPlan;
     /// The text that names the namespace of a key without a leader, for the error of `EXEC`; empty if there is no
     /// such key.
-    private String leaderless = "";
+    private String leaderlessHint = "";
 
     /// @param database the database that is selected at `MULTI`
     Transaction(int database) {
@@ -78,7 +78,7 @@ public final class Transaction {
 
     /// Returns whether no command was queued or rejected since `MULTI`.
     public boolean isEmpty() {
-        return queued() == 0 && fault == null;
+        return queued() == 0 && firstError == null;
     }
 
     /// Returns the commands that the leader will execute, in order.
@@ -133,23 +133,23 @@ public final class Transaction {
     }
 
     /// Counts a keyless command that a transaction cannot contain. The error of `EXEC` names the first such command.
-    void addForeign(String name) {
+    void addUnsupported(String name) {
         add();
-        foreign = foreigners++ == 0 ? name : foreign;
+        firstUnsupported = unsupportedCount++ == 0 ? name : firstUnsupported;
     }
 
     /// Stores a command for `EXEC`.
     ///
-    /// @param where the group of the command's keys; null if it has no keys
-    void add(Queued command, @Nullable GroupId where) {
+    /// @param commandGroup the group of the command's keys; null if it has no keys
+    void add(Queued command, @Nullable GroupId commandGroup) {
         add();
         bytes += command.request().weight();
         if (bytes > BYTES_MAX) {
-            note(TOO_LARGE);
-        } else if (where != null && group != null && !group.equals(where)) {
-            note(SPREAD);
+            fail(TOO_LARGE);
+        } else if (commandGroup != null && group != null && !group.equals(commandGroup)) {
+            fail(CROSS_SLOT);
         } else {
-            group = where == null ? group : where;
+            group = commandGroup == null ? group : commandGroup;
             commands.add(command);
             mayFlush |= mayFlush(command.request());
             database = command.facts().name().equals("SELECT")
@@ -160,9 +160,9 @@ public final class Transaction {
 
     /// Records that the transaction uses a key without a leader.
     ///
-    /// @param sentence the text that names the key's namespace
-    void noteLeaderless(String sentence) {
-        leaderless = " " + sentence;
+    /// @param namespaceHint the text that names the key's namespace
+    void noteLeaderless(String namespaceHint) {
+        leaderlessHint = " " + namespaceHint;
     }
 
     /// Stores a command about the server or the connection, such as `INFO`.
@@ -170,49 +170,49 @@ public final class Transaction {
         int position = queued.getAndIncrement();
         bytes += request.weight();
         if (bytes > BYTES_MAX) {
-            note(TOO_LARGE);
+            fail(TOO_LARGE);
         } else {
             nodeCommands.add(new NodeCommand(position, request));
         }
     }
 
     void refuse(Reply.Failure failure) {
-        if (!isToldAtOnce(failure)) {
+        if (!isReportedAtOnce(failure)) {
             add();
         }
-        note(failure);
+        fail(failure);
     }
 
-    private void note(Reply.Failure failure) {
-        fault = fault == null ? failure : fault;
+    private void fail(Reply.Failure failure) {
+        firstError = firstError == null ? failure : firstError;
         commands.clear();
         nodeCommands.clear();
     }
 
     /// Returns whether a queued command gets this error at once, instead of `QUEUED`.
-    static boolean isToldAtOnce(Reply.Failure failure) {
+    static boolean isReportedAtOnce(Reply.Failure failure) {
         return failure.code().equals("ERR");
     }
 
     /// Returns the error with which `EXEC` must reject the transaction, or null if the commands can be executed. The
     /// code `EXECABORT` tells clients that nothing was executed. No client retries it automatically.
     public @Nullable Reply refusal() {
-        Reply.Failure known = fault;
+        Reply.Failure known = firstError;
         int accepted = commands.size() + nodeCommands.size();
         if (known != null) {
-            String reason = isToldAtOnce(known) ? "." : ": " + known.code() + " " + known.sentence();
+            String reason = isReportedAtOnce(known) ? "." : ": " + known.code() + " " + known.message();
             return aborted(" because of previous errors" + reason);
         } else if (accepted > 0 && accepted == queued()) {
             return null;
-        } else if (foreigners > 0 && accepted + foreigners == queued()) {
-            return aborted(", not executed: " + foreign + " cannot be in a transaction. Send it without MULTI.");
+        } else if (unsupportedCount > 0 && accepted + unsupportedCount == queued()) {
+            return aborted(", not executed: " + firstUnsupported + " cannot be in a transaction. Send it without MULTI.");
         }
         return aborted((group == null
                         ? ", not executed: a transaction needs keys of a namespace with protocol = raft."
                         + " Without MULTI, the commands are executed one by one."
                         : ", not executed: a transaction takes only commands on keys of one namespace with"
                         + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server.")
-                + leaderless);
+                + leaderlessHint);
     }
 
     private static Reply aborted(String reason) {

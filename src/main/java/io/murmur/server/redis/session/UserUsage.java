@@ -22,15 +22,15 @@ public final class UserUsage {
     }
 
     /// Counts a new connection. Returns false, and counts nothing, if the user has reached its connection limit.
-    boolean enter() {
+    boolean tryAddConnection() {
         if (connections.incrementAndGet() <= limits.connectionsMax()) {
             return true;
         }
-        leave();
+        removeConnection();
         return false;
     }
 
-    void leave() {
+    void removeConnection() {
         connections.decrementAndGet();
     }
 
@@ -54,12 +54,12 @@ public final class UserUsage {
     /// Returns the `OVERLOADED` error if the user has reached a limit, or null if another command may start.
     public @Nullable Reply refusal() {
         if (commands.get() >= limits.commandsMax()) {
-            return full(limits.commandsMax() + " commands in flight");
+            return limitReached(limits.commandsMax() + " commands in flight");
         }
-        return bytes.get() < limits.bytesMax() ? null : full(limits.bytesMax() + " bytes of commands and replies");
+        return bytes.get() < limits.bytesMax() ? null : limitReached(limits.bytesMax() + " bytes of commands and replies");
     }
 
-    private Reply full(String what) {
+    private Reply limitReached(String what) {
         return new Reply.Failure(
                 "OVERLOADED",
                 "user " + user + " has reached its limit of " + what + "; not executed, try again a little later");

@@ -21,9 +21,9 @@ public record WatchedKeys(@Nullable GroupId group, List<Watched> keys, boolean i
     }
 
     /// Returns a copy that also contains `others`.
-    public WatchedKeys with(GroupId theirs, List<Watched> others) {
+    public WatchedKeys with(GroupId otherGroup, List<Watched> others) {
         List<Watched> all = new ArrayList<>(keys);
         all.addAll(others);
-        return new WatchedKeys(theirs, all, false);
+        return new WatchedKeys(otherGroup, all, false);
     }
 }

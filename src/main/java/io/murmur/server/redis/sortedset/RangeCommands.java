@@ -16,18 +16,18 @@ import java.util.List;
 /// (`active` and `passive`) keys. Each command reads the whole set and sorts it.
 final class RangeCommands {
 
-    private final ElementAccess sorted;
+    private final ElementAccess sortedSets;
 
-    RangeCommands(ElementAccess sorted) {
-        this.sorted = sorted;
+    RangeCommands(ElementAccess sortedSets) {
+        this.sortedSets = sortedSets;
     }
 
-    void any(Call call) {
-        range(call, RangeQuery.ofAny(call.request()));
+    void zrange(Call call) {
+        range(call, RangeQuery.ofZrange(call.request()));
     }
 
-    void byPlaceReversed(Call call) {
-        range(call, RangeQuery.byPlaceReversed(call.request()));
+    void byRankReversed(Call call) {
+        range(call, RangeQuery.byRankReversed(call.request()));
     }
 
     void byScore(Call call) {
@@ -49,22 +49,22 @@ final class RangeCommands {
     private void range(Call call, RangeQuery query) {
         boolean withScores = query.options().withScores();
         RespVersion protocol = call.session().protocol();
-        sorted.read(call, shown -> Ranked.reply(query.of(Ranked.all(shown)), withScores, protocol));
+        sortedSets.read(call, elements -> ScoredMember.reply(query.select(ScoredMember.all(elements)), withScores, protocol));
     }
 
     void countByScore(Call call) {
-        count(call, RankedRange.ofScores(call.request(), 2, 3));
+        count(call, MemberRange.ofScores(call.request(), 2, 3));
     }
 
     void countByMember(Call call) {
-        count(call, RankedRange.ofMembers(call.request(), 2, 3));
+        count(call, MemberRange.ofMembers(call.request(), 2, 3));
     }
 
-    private void count(Call call, RankedRange range) {
-        sorted.read(
+    private void count(Call call, MemberRange range) {
+        sortedSets.read(
                 call,
-                shown -> Reply.number(
-                        Ranked.all(shown).stream().filter(range::includes).count()));
+                elements -> Reply.number(
+                        ScoredMember.all(elements).stream().filter(range::includes).count()));
     }
 
     void rank(Call call) {
@@ -82,15 +82,15 @@ final class RangeCommands {
             throw Arguments.syntaxError();
         }
         Value member = Arguments.value(request, 2);
-        sorted.read(call, shown -> {
-            Sibling found = shown.find(member);
+        sortedSets.read(call, elements -> {
+            Sibling found = elements.find(member);
             if (found == null) {
-                return withScore ? Replies.NO_LISTING : Replies.NULL;
+                return withScore ? Replies.NULL_ARRAY : Replies.NULL;
             }
-            List<Ranked> all = Ranked.all(shown);
-            int place = Collections.binarySearch(all, new Ranked(member, Score.of(found)));
-            Reply rank = Reply.number(isReversed ? all.size() - 1 - place : place);
-            return withScore ? Reply.listing(rank, Score.reply(found)) : rank;
+            List<ScoredMember> all = ScoredMember.all(elements);
+            int index = Collections.binarySearch(all, new ScoredMember(member, Score.of(found)));
+            Reply rank = Reply.number(isReversed ? all.size() - 1 - index : index);
+            return withScore ? Reply.array(rank, Score.reply(found)) : rank;
         });
     }
 }

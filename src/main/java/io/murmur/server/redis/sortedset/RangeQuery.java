@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 /// @param range the range of scores or members; null for a range by rank
 /// @param start the first rank; a negative rank counts from the end
 /// @param stop the last rank; a negative rank counts from the end
-record RangeQuery(@Nullable RankedRange range, long start, long stop, Options options) {
+record RangeQuery(@Nullable MemberRange range, long start, long stop, Options options) {
 
-    private static final List<String> OF_ANY = List.of("BYSCORE", "BYLEX", "REV", "LIMIT", "WITHSCORES");
-    private static final List<String> BY_PLACE = List.of("WITHSCORES");
-    private static final List<String> BY_SCORE = List.of("LIMIT", "WITHSCORES");
-    private static final List<String> BY_MEMBER = List.of("LIMIT");
+    private static final List<String> ZRANGE_OPTIONS = List.of("BYSCORE", "BYLEX", "REV", "LIMIT", "WITHSCORES");
+    private static final List<String> RANK_OPTIONS = List.of("WITHSCORES");
+    private static final List<String> SCORE_OPTIONS = List.of("LIMIT", "WITHSCORES");
+    private static final List<String> MEMBER_OPTIONS = List.of("LIMIT");
 
     /// Parses the arguments of `ZRANGE`.
-    static RangeQuery ofAny(Request request) {
-        Options options = new Options(request, OF_ANY, false);
+    static RangeQuery ofZrange(Request request) {
+        Options options = new Options(request, ZRANGE_OPTIONS, false);
         if (options.byScore && options.byMember) {
             throw Arguments.syntaxError();
         }
@@ -35,54 +35,54 @@ record RangeQuery(@Nullable RankedRange range, long start, long stop, Options op
         }
         return options.byScore
                 ? scores(request, options)
-                : options.byMember ? members(request, options) : places(request, options);
+                : options.byMember ? members(request, options) : ranks(request, options);
     }
 
     /// Parses the arguments of `ZREVRANGE`.
-    static RangeQuery byPlaceReversed(Request request) {
-        return places(request, new Options(request, BY_PLACE, true));
+    static RangeQuery byRankReversed(Request request) {
+        return ranks(request, new Options(request, RANK_OPTIONS, true));
     }
 
     /// Parses the arguments of `ZRANGEBYSCORE` and `ZREVRANGEBYSCORE`.
     static RangeQuery byScore(Request request, boolean isReversed) {
-        return scores(request, new Options(request, BY_SCORE, isReversed));
+        return scores(request, new Options(request, SCORE_OPTIONS, isReversed));
     }
 
     /// Parses the arguments of `ZRANGEBYLEX` and `ZREVRANGEBYLEX`.
     static RangeQuery byMember(Request request, boolean isReversed) {
-        return members(request, new Options(request, BY_MEMBER, isReversed));
+        return members(request, new Options(request, MEMBER_OPTIONS, isReversed));
     }
 
-    private static RangeQuery places(Request request, Options options) {
+    private static RangeQuery ranks(Request request, Options options) {
         return new RangeQuery(null, request.number(2), request.number(3), options);
     }
 
     private static RangeQuery scores(Request request, Options options) {
-        return new RangeQuery(RankedRange.ofScores(request, options.lowAt(), options.highAt()), 0, -1, options);
+        return new RangeQuery(MemberRange.ofScores(request, options.lowAt(), options.highAt()), 0, -1, options);
     }
 
     private static RangeQuery members(Request request, Options options) {
-        return new RangeQuery(RankedRange.ofMembers(request, options.lowAt(), options.highAt()), 0, -1, options);
+        return new RangeQuery(MemberRange.ofMembers(request, options.lowAt(), options.highAt()), 0, -1, options);
     }
 
     /// Returns the members in the range, in the requested order.
     ///
     /// @param ordered all members of the set, in ascending order
-    List<Ranked> of(List<Ranked> ordered) {
-        List<Ranked> directed = options.isReversed ? ordered.reversed() : ordered;
-        return range == null ? between(directed) : limited(directed, range);
+    List<ScoredMember> select(List<ScoredMember> ordered) {
+        List<ScoredMember> directed = options.isReversed ? ordered.reversed() : ordered;
+        return range == null ? selectByRank(directed) : selectInRange(directed, range);
     }
 
-    private List<Ranked> between(List<Ranked> directed) {
+    private List<ScoredMember> selectByRank(List<ScoredMember> directed) {
         long from = Math.max(0, start < 0 ? directed.size() + start : start);
         long to = Math.min(directed.size() - 1, stop < 0 ? directed.size() + stop : stop) + 1;
         return from >= to ? List.of() : directed.subList((int) from, (int) to);
     }
 
-    private List<Ranked> limited(List<Ranked> directed, RankedRange wanted) {
-        List<Ranked> found = new ArrayList<>();
+    private List<ScoredMember> selectInRange(List<ScoredMember> directed, MemberRange wanted) {
+        List<ScoredMember> found = new ArrayList<>();
         long passed = 0;
-        for (Ranked each : directed) {
+        for (ScoredMember each : directed) {
             boolean isFull = options.count >= 0 && found.size() >= options.count;
             if (options.offset >= 0 && !isFull && wanted.includes(each) && passed++ >= options.offset) {
                 found.add(each);
@@ -102,17 +102,17 @@ record RangeQuery(@Nullable RankedRange range, long start, long stop, Options op
         private long offset;
         private long count = -1;
 
-        Options(Request request, List<String> words, boolean isReversed) {
+        Options(Request request, List<String> allowedOptions, boolean isReversed) {
             this.isReversed = isReversed;
             int at = 4;
             while (at < request.size()) {
-                at += read(request, at, words);
+                at += read(request, at, allowedOptions);
             }
         }
 
         /// Parses the option at argument `at`, and returns the number of arguments that it takes up.
-        private int read(Request request, int at, List<String> words) {
-            String word = words.stream()
+        private int read(Request request, int at, List<String> allowedOptions) {
+            String word = allowedOptions.stream()
                     .filter(known -> request.is(at, known))
                     .findFirst()
                     .orElse("");

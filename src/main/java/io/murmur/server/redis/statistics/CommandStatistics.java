@@ -14,7 +14,7 @@ public final class CommandStatistics {
     private static final double NANOS_PER_MICRO = 1e3;
 
     private static final class Counters {
-        private final Durations calls = new Durations();
+        private final DurationHistogram calls = new DurationHistogram();
         private final LongAdder rejected = new LongAdder();
         private final LongAdder failed = new LongAdder();
     }

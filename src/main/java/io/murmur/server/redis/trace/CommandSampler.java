@@ -20,11 +20,11 @@ public final class CommandSampler {
 
     private static final long PERIOD_NANOS_MIN = 1_500_000_000L;
     /// The time after the last call of [#read] at which sampling stops.
-    private static final long WATCH_NANOS = 10_000_000_000L;
+    private static final long IDLE_TIMEOUT_NANOS = 10_000_000_000L;
 
     /// The target number of samples per period. Whenever a period has collected twice this number of further samples,
     /// the sampled fraction is halved.
-    private static final int SAMPLES = 1_000;
+    private static final int TARGET_SAMPLES = 1_000;
 
     private static final int INTERVAL_MAX = 1 << 20;
     private static final int SLOW_COMMANDS_MAX = 50;
@@ -33,7 +33,7 @@ public final class CommandSampler {
     private final NamespaceSource namespaces;
     private final SlowLog slowLog;
 
-    private volatile long watchedUntilNanos;
+    private volatile long sampleUntilNanos;
     /// The sampling interval: on average, one in `interval` commands is sampled.
     private volatile int interval = 1;
 
@@ -47,14 +47,14 @@ public final class CommandSampler {
     public CommandSampler(NamespaceSource namespaces, SlowLog slowLog, long nowNanos) {
         this.namespaces = namespaces;
         this.slowLog = slowLog;
-        this.watchedUntilNanos = nowNanos;
+        this.sampleUntilNanos = nowNanos;
     }
 
     /// Decides whether to sample a command that has just finished.
     ///
     /// @return the number of commands that the sample represents, or 0 if the command is not sampled
     public int draw(long nowNanos) {
-        if (nowNanos - watchedUntilNanos >= 0) {
+        if (nowNanos - sampleUntilNanos >= 0) {
             return 0;
         }
         int weight = interval;
@@ -78,7 +78,7 @@ public final class CommandSampler {
 
     private synchronized void add(SamplePeriod.Sample sample) {
         current.add(sample);
-        if (current.size() % (2 * SAMPLES) == 0) {
+        if (current.size() % (2 * TARGET_SAMPLES) == 0) {
             interval = Math.min(2 * interval, INTERVAL_MAX);
         }
     }
@@ -107,27 +107,27 @@ public final class CommandSampler {
                 last.period().loads(known, last.seconds()),
                 last.period().hotKeys(known, last.seconds()),
                 slowLog.newest(SLOW_COMMANDS_MAX).stream()
-                        .map(CommandSampler::shown)
+                        .map(CommandSampler::toSlowCommand)
                         .toList());
     }
 
     /// Starts a new period if sampling had stopped or the current period is long enough. Returns the last complete
     /// period.
     private synchronized Finished advance(long nowNanos) {
-        boolean hasStopped = nowNanos - watchedUntilNanos >= 0;
-        watchedUntilNanos = nowNanos + WATCH_NANOS;
+        boolean hasStopped = nowNanos - sampleUntilNanos >= 0;
+        sampleUntilNanos = nowNanos + IDLE_TIMEOUT_NANOS;
         if (hasStopped || nowNanos - currentSinceNanos >= PERIOD_NANOS_MIN) {
             finished = hasStopped
                     ? new Finished(new SamplePeriod(), 0)
                     : new Finished(current, (nowNanos - currentSinceNanos) / NANOS_PER_SECOND);
-            interval = Math.clamp(finished.period().commands() / SAMPLES, 1, INTERVAL_MAX);
+            interval = Math.clamp(finished.period().commands() / TARGET_SAMPLES, 1, INTERVAL_MAX);
             current = new SamplePeriod();
             currentSinceNanos = nowNanos;
         }
         return finished;
     }
 
-    private static Activity.SlowCommand shown(SlowLog.Entry entry) {
+    private static Activity.SlowCommand toSlowCommand(SlowLog.Entry entry) {
         return new Activity.SlowCommand(
                 entry.wallMillis(),
                 entry.words(),

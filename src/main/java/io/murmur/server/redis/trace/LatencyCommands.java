@@ -24,7 +24,7 @@ final class LatencyCommands {
     }
 
     /// Registers the handlers of these commands in `registry`.
-    void writeInto(CommandRegistry registry) {
+    void registerIn(CommandRegistry registry) {
         registry.serve("LATENCY LATEST", this::latest)
                 .serve("LATENCY HISTORY", this::history)
                 .serve("LATENCY RESET", this::reset);
@@ -38,7 +38,7 @@ final class LatencyCommands {
         }
         long longest = slow.stream().mapToLong(LatencyCommands::millisOf).max().orElse(0);
         SlowLog.Entry newest = slow.getFirst();
-        call.answer(Reply.listing(Reply.listing(
+        call.answer(Reply.array(Reply.array(
                 Reply.bulk(EVENT), secondOf(newest), Reply.number(millisOf(newest)), Reply.number(longest))));
     }
 
@@ -46,20 +46,20 @@ final class LatencyCommands {
         List<Reply> delays = new ArrayList<>();
         if (call.request().is(2, EVENT)) {
             for (SlowLog.Entry entry : slowLog.newest(ALL).reversed()) {
-                delays.add(Reply.listing(secondOf(entry), Reply.number(millisOf(entry))));
+                delays.add(Reply.array(secondOf(entry), Reply.number(millisOf(entry))));
             }
         }
-        call.answer(new Reply.Listing(delays));
+        call.answer(new Reply.Array(delays));
     }
 
     private void reset(Call call) {
         Request request = call.request();
-        boolean isMeant = request.size() == 2;
+        boolean includesEvent = request.size() == 2;
         for (int i = 2; i < request.size(); i++) {
-            isMeant |= request.is(i, EVENT);
+            includesEvent |= request.is(i, EVENT);
         }
-        boolean hadAny = isMeant && slowLog.size() > 0;
-        if (isMeant) {
+        boolean hadAny = includesEvent && slowLog.size() > 0;
+        if (includesEvent) {
             slowLog.clear();
         }
         call.answer(Reply.number(hadAny ? 1 : 0));

@@ -53,7 +53,7 @@ final class LatencyReplies {
     Reply of(LatencyBreakdown latency) {
         List<Reply> elements = new ArrayList<>();
         describe(latency, elements);
-        return new Reply.Pairs(elements);
+        return new Reply.Map(elements);
     }
 
     /// Returns the same map for one operation. If the operation has a key, the key is the first entry.
@@ -63,7 +63,7 @@ final class LatencyReplies {
             add("key", Reply.bulk(ofKey.key().name()), elements);
         }
         describe(delays.latency(), elements);
-        return new Reply.Pairs(elements);
+        return new Reply.Map(elements);
     }
 
     private void describe(LatencyBreakdown latency, List<Reply> elements) {
@@ -74,10 +74,10 @@ final class LatencyReplies {
         latency.longest().ifPresent(longest -> add("longest", of(longest), elements));
         List<Reply> path = new ArrayList<>();
         latency.path().forEach(span -> path.add(of(span)));
-        add("path", new Reply.Listing(path), elements);
+        add("path", new Reply.Array(path), elements);
         List<Reply> hops = new ArrayList<>();
         latency.hops().forEach(hop -> hops.add(of(hop)));
-        add("hops", new Reply.Listing(hops), elements);
+        add("hops", new Reply.Array(hops), elements);
     }
 
     private static void add(String name, Reply value, List<Reply> elements) {
@@ -86,7 +86,7 @@ final class LatencyReplies {
     }
 
     private Reply of(Span span) {
-        return Reply.listing(
+        return Reply.array(
                 Reply.bulk(span.stage().text()),
                 Reply.bulk(nameOf(span.node())),
                 Reply.bulk(span.stage().part().text()),
@@ -101,7 +101,7 @@ final class LatencyReplies {
         add(TimeKind.NETWORK.text(), Reply.number(micros(hop.networkNanos())), elements);
         add(TimeKind.PROCESSING.text(), Reply.number(micros(hop.processingNanos())), elements);
         add(TimeKind.WAITING.text(), Reply.number(micros(hop.waitingNanos())), elements);
-        return new Reply.Pairs(elements);
+        return new Reply.Map(elements);
     }
 
     private static String answerOf(RemoteCallReport hop) {

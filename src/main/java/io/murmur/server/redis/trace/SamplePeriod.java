@@ -47,8 +47,8 @@ final class SamplePeriod {
         return weightOf(samples, _ -> true);
     }
 
-    private static long weightOf(List<Sample> some, Predicate<Sample> counts) {
-        return some.stream().filter(counts).mapToLong(Sample::weight).sum();
+    private static long weightOf(List<Sample> group, Predicate<Sample> filter) {
+        return group.stream().filter(filter).mapToLong(Sample::weight).sum();
     }
 
     /// Returns the rate and latency of the reads and of the writes in each namespace.
@@ -64,19 +64,19 @@ final class SamplePeriod {
                 .toList();
     }
 
-    private static Activity.Load loadOf(Row row, List<Sample> some, double seconds) {
-        double count = (double) weightOf(some, _ -> true);
-        some.sort(Comparator.comparingDouble(sample -> sample.delay().total()));
+    private static Activity.Load loadOf(Row row, List<Sample> group, double seconds) {
+        double count = (double) weightOf(group, _ -> true);
+        group.sort(Comparator.comparingDouble(sample -> sample.delay().total()));
         Activity.Delay mean = Activity.Delay.ZERO;
         double p99 = 0;
         long faster = 0;
-        for (Sample sample : some) {
+        for (Sample sample : group) {
             mean = mean.plus(sample.delay(), sample.weight() / count);
             p99 = faster < P99 * count ? sample.delay().total() : p99;
             faster += sample.weight();
         }
         return new Activity.Load(
-                row.namespace(), row.writes(), count / seconds, weightOf(some, Sample::hasFailed) / seconds, mean, p99);
+                row.namespace(), row.writes(), count / seconds, weightOf(group, Sample::hasFailed) / seconds, mean, p99);
     }
 
     /// Returns the most frequently used keys, in descending order.
@@ -89,12 +89,12 @@ final class SamplePeriod {
         }
         boolean isComplete = commands() == size();
         return byKey.entrySet().stream()
-                .filter(one -> isComplete || one.getValue().size() >= HOT_SAMPLES_MIN)
-                .map(one -> new Activity.HotKey(
-                        one.getKey(),
-                        namespaces.of(one.getKey()).name(),
-                        weightOf(one.getValue(), sample -> !sample.writes()) / seconds,
-                        weightOf(one.getValue(), Sample::writes) / seconds))
+                .filter(entry -> isComplete || entry.getValue().size() >= HOT_SAMPLES_MIN)
+                .map(entry -> new Activity.HotKey(
+                        entry.getKey(),
+                        namespaces.of(entry.getKey()).name(),
+                        weightOf(entry.getValue(), sample -> !sample.writes()) / seconds,
+                        weightOf(entry.getValue(), Sample::writes) / seconds))
                 .sorted(Comparator.comparingDouble(hot -> -hot.readsPerSecond() - hot.writesPerSecond()))
                 .limit(HOT_KEYS_MAX)
                 .toList();

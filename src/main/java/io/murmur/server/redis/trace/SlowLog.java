@@ -35,15 +35,15 @@ public final class SlowLog {
     /// The maximum number of words in an entry, as in Redis.
     private static final int WORDS_MAX = 32;
     private static final int WORD_BYTES_MAX = 128;
-    private static final long LINE_MILLIS = 1_000;
+    private static final long LOG_INTERVAL_MILLIS = 1_000;
 
     private final long thresholdNanos;
     private final InstantSource clock;
     private final LatencyReplies replies;
     private final Deque<Entry> entries = new ArrayDeque<>(ENTRIES_MAX);
     private long lastId = -1;
-    private long lineMillis = Long.MIN_VALUE;
-    private long withoutLine;
+    private long lastLoggedMillis = Long.MIN_VALUE;
+    private long unloggedCount;
 
     /// @param thresholdNanos the duration from which a command counts as slow
     /// @param cluster provides the names of the nodes
@@ -58,7 +58,7 @@ public final class SlowLog {
     }
 
     /// Adds a slow command, and logs it unless another one was logged within the last second.
-    public synchronized void keep(Request request, Session session, LatencyBreakdown latency) {
+    public synchronized void add(Request request, Session session, LatencyBreakdown latency) {
         long now = clock.millis();
         lastId++;
         Entry entry = new Entry(lastId, now, wordsOf(request), session.remote(), session.name(), latency);
@@ -66,8 +66,8 @@ public final class SlowLog {
         if (entries.size() > ENTRIES_MAX) {
             entries.removeLast();
         }
-        if (lineMillis != Long.MIN_VALUE && now >= lineMillis && now - lineMillis < LINE_MILLIS) {
-            withoutLine++;
+        if (lastLoggedMillis != Long.MIN_VALUE && now >= lastLoggedMillis && now - lastLoggedMillis < LOG_INTERVAL_MILLIS) {
+            unloggedCount++;
             return;
         }
         LOG.warn(
@@ -75,9 +75,9 @@ public final class SlowLog {
                 request.text(0),
                 LatencyReplies.totalOf(latency),
                 replies.lineOf(latency),
-                withoutLine == 0 ? "" : " (and " + withoutLine + " more since the last such line: SLOWLOG GET)");
-        lineMillis = now;
-        withoutLine = 0;
+                unloggedCount == 0 ? "" : " (and " + unloggedCount + " more since the last such line: SLOWLOG GET)");
+        lastLoggedMillis = now;
+        unloggedCount = 0;
     }
 
     private static List<String> wordsOf(Request request) {

@@ -17,24 +17,24 @@ public final class TraceCommands {
 
     private static final String NAME = "KV.DELAYS";
     private static final String BAD_COUNT = "count should be greater than or equal to -1";
-    private static final int SHOWN_USUALLY = 10;
+    private static final int DEFAULT_COUNT = 10;
     private static final int OPERATIONS_SHOWN_MAX = 1_000;
     private static final long MILLIS_PER_SECOND = 1_000;
 
-    private final LatencyReplies accounts;
+    private final LatencyReplies latencyReplies;
     private final SlowLog slowLog;
 
     /// @param cluster provides the names of the nodes
     public TraceCommands(ShownClusterCache cluster, SlowLog slowLog) {
-        this.accounts = new LatencyReplies(cluster);
+        this.latencyReplies = new LatencyReplies(cluster);
         this.slowLog = slowLog;
     }
 
     /// Registers the handlers of these commands in `registry`.
-    public void writeInto(CommandRegistry registry) {
-        new LatencyCommands(slowLog).writeInto(registry);
+    public void registerIn(CommandRegistry registry) {
+        new LatencyCommands(slowLog).registerIn(registry);
         registry.serve(NAME, call -> delays(call, registry))
-                .serve("SLOWLOG GET", this::slowest)
+                .serve("SLOWLOG GET", this::slowLogGet)
                 .serve("SLOWLOG LEN", call -> call.answer(Reply.number(slowLog.size())))
                 .serve("SLOWLOG RESET", call -> {
                     slowLog.clear();
@@ -55,46 +55,46 @@ public final class TraceCommands {
             return;
         }
         call.wantDelays();
-        entry.handler().handle(new InnerCall(call, inner, inner, this::shown));
+        entry.handler().handle(new InnerCall(call, inner, inner, this::toReply));
     }
 
-    private Reply shown(Reply reply, Call call) {
+    private Reply toReply(Reply reply, Call call) {
         List<Reply> operations = new ArrayList<>();
         for (Call.OperationDelays each : call.delays()) {
             if (operations.size() < OPERATIONS_SHOWN_MAX) {
-                operations.add(accounts.of(each));
+                operations.add(latencyReplies.of(each));
             }
         }
-        return Reply.pairs(Reply.bulk("reply"), reply, Reply.bulk("operations"), new Reply.Listing(operations));
+        return Reply.map(Reply.bulk("reply"), reply, Reply.bulk("operations"), new Reply.Array(operations));
     }
 
-    private void slowest(Call call) {
+    private void slowLogGet(Call call) {
         Request request = call.request();
         if (request.size() > 3) {
             throw new CommandError(
                     "unknown subcommand or wrong number of arguments for '" + request.text(1) + "'. Try SLOWLOG HELP.");
         }
-        long count = request.size() > 2 ? request.number(2, BAD_COUNT) : SHOWN_USUALLY;
+        long count = request.size() > 2 ? request.number(2, BAD_COUNT) : DEFAULT_COUNT;
         if (count < -1) {
             throw new CommandError(BAD_COUNT);
         }
         List<Reply> entries = new ArrayList<>();
         for (SlowLog.Entry entry :
                 slowLog.newest(count < 0 ? Integer.MAX_VALUE : (int) Math.min(count, Integer.MAX_VALUE))) {
-            entries.add(shown(entry));
+            entries.add(toReply(entry));
         }
-        call.answer(new Reply.Listing(entries));
+        call.answer(new Reply.Array(entries));
     }
 
     /// Converts an entry to a reply with the six elements that Redis returns, followed by the latency breakdown.
-    private Reply shown(SlowLog.Entry entry) {
-        return Reply.listing(
+    private Reply toReply(SlowLog.Entry entry) {
+        return Reply.array(
                 Reply.number(entry.id()),
                 Reply.number(entry.wallMillis() / MILLIS_PER_SECOND),
                 Reply.number(LatencyReplies.totalOf(entry.latency())),
                 Reply.texts(entry.words()),
                 Reply.bulk(entry.client()),
                 Reply.bulk(entry.clientName()),
-                accounts.of(entry.latency()));
+                latencyReplies.of(entry.latency()));
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.users;
 
-import io.murmur.access.Store;
+import io.murmur.access.UserStore;
 import io.murmur.access.Users;
 import io.murmur.access.rules.User;
 import io.murmur.resp.CommandError;
@@ -27,23 +27,23 @@ final class AclChanges {
 
     /// A change to the users. It throws an [IOException] if the change cannot be persisted.
     private interface Change {
-        Reply make() throws IOException;
+        Reply apply() throws IOException;
     }
 
     /// Runs a change on the thread of [Users], records it in the audit log, and replies with its result.
-    private void carryOut(Call call, String what, Change change) {
+    private void execute(Call call, String description, Change change) {
         String user = call.session().user().name();
         String client = call.session().remote();
         call.await(
-                users.later(() -> {
+                users.runOnWorker(() -> {
                     try {
-                        Reply reply = change.make();
-                        users.audit().changed(user, client, what);
+                        Reply reply = change.apply();
+                        users.audit().changed(user, client, description);
                         return reply;
-                    } catch (Store.NotNow refused) {
-                        return new Reply.Failure("TRYAGAIN", String.valueOf(refused.getMessage()));
-                    } catch (IOException refused) {
-                        return Reply.error(String.valueOf(refused.getMessage()));
+                    } catch (UserStore.NotNow cause) {
+                        return new Reply.Failure("TRYAGAIN", String.valueOf(cause.getMessage()));
+                    } catch (IOException cause) {
+                        return Reply.error(String.valueOf(cause.getMessage()));
                     }
                 }),
                 call::answer);
@@ -53,7 +53,7 @@ final class AclChanges {
         List<String> words = wordsFrom(call.request(), 2);
         String name = words.removeFirst();
         User.checkName(name);
-        carryOut(call, "ACL SETUSER " + name + withoutPasswords(words), () -> {
+        execute(call, "ACL SETUSER " + name + withoutPasswords(words), () -> {
             users.edit(name, words);
             return Replies.OK;
         });
@@ -87,7 +87,7 @@ final class AclChanges {
         if (names.contains(User.DEFAULT)) {
             throw new CommandError("The 'default' user cannot be removed");
         }
-        carryOut(call, "ACL DELUSER " + String.join(" ", names), () -> {
+        execute(call, "ACL DELUSER " + String.join(" ", names), () -> {
             int deleted = 0;
             for (String name : names) {
                 if (users.find(name) != null) {

@@ -25,7 +25,7 @@ final class AclQueries {
     private static final int WRAPPERS_MAX = 3;
     private static final int PASSWORD_BITS = 256;
     private static final int PASSWORD_BITS_MAX = 4096;
-    private static final int ENTRIES_SHOWN = 10;
+    private static final int DEFAULT_LOG_ENTRIES = 10;
 
     private final Users users;
     private final AccessLog log;
@@ -53,7 +53,7 @@ final class AclQueries {
         }
         call.answer(Reply.texts(table.all().stream()
                 .filter(facts -> facts.isServed() && facts.categories().contains(category))
-                .map(CommandFacts::shownName)
+                .map(CommandFacts::displayName)
                 .toList()));
     }
 
@@ -63,7 +63,7 @@ final class AclQueries {
             call.answer(Reply.error("User '" + call.request().text(2) + "' not found"));
         } else {
             Refusal refusal = refusalOf(user, call.request().from(3));
-            call.answer(refusal == null ? Replies.OK : Reply.bulk(refusal.sentence()));
+            call.answer(refusal == null ? Replies.OK : Reply.bulk(refusal.message()));
         }
     }
 
@@ -85,7 +85,7 @@ final class AclQueries {
                 default -> 0;
             };
             if (!facts.accepts(request.size()) || wrappedAt >= request.size()) {
-                throw new CommandError("wrong number of arguments for '" + facts.shownName() + "' command");
+                throw new CommandError("wrong number of arguments for '" + facts.displayName() + "' command");
             }
             Refusal refusal = user.refusal(facts, request);
             if (refusal != null || wrappedAt == 0) {
@@ -121,8 +121,8 @@ final class AclQueries {
         if (user.needsNoPassword()) {
             flags.add(Reply.bulk("nopass"));
         }
-        call.answer(Reply.pairs(
-                Reply.bulk("flags"), new Reply.Unordered(flags),
+        call.answer(Reply.map(
+                Reply.bulk("flags"), new Reply.Set(flags),
                 Reply.bulk("passwords"), Reply.texts(user.passwords()),
                 Reply.bulk("commands"), Reply.bulk(user.commandRules()),
                 Reply.bulk("keys"), Reply.bulk(user.keyRules()),
@@ -140,7 +140,7 @@ final class AclQueries {
         call.answer(Reply.texts(users.all().stream().map(User::name).toList()));
     }
 
-    void self(Call call) {
+    void whoAmI(Call call) {
         call.answer(Reply.bulk(call.session().user().name()));
     }
 
@@ -154,16 +154,16 @@ final class AclQueries {
             call.answer(Replies.OK);
             return;
         }
-        long count = request.size() == 2 ? ENTRIES_SHOWN : Math.max(0, request.number(2));
+        long count = request.size() == 2 ? DEFAULT_LOG_ENTRIES : Math.max(0, request.number(2));
         call.answer(
-                new Reply.Listing(log.newest(count).stream().map(this::shown).toList()));
+                new Reply.Array(log.newest(count).stream().map(this::toReply).toList()));
     }
 
-    private Reply shown(AccessLog.Entry entry) {
+    private Reply toReply(AccessLog.Entry entry) {
         AccessLog.Subject subject = entry.subject();
-        return Reply.pairs(
+        return Reply.map(
                 Reply.bulk("count"), Reply.number(entry.count()),
-                Reply.bulk("reason"), Reply.bulk(wordOf(subject.reason())),
+                Reply.bulk("reason"), Reply.bulk(reasonName(subject.reason())),
                 Reply.bulk("context"), Reply.bulk(subject.isQueued() ? "multi" : "toplevel"),
                 Reply.bulk("object"), Reply.bulk(subject.object()),
                 Reply.bulk("username"), Reply.bulk(subject.user()),
@@ -174,7 +174,7 @@ final class AclQueries {
                 Reply.bulk("timestamp-last-updated"), Reply.number(entry.updatedMillis()));
     }
 
-    private static String wordOf(Audit.Reason reason) {
+    private static String reasonName(Audit.Reason reason) {
         return switch (reason) {
             case TLS, LOGIN, PASSWORD -> "auth";
             case COMMAND -> "command";

@@ -45,10 +45,10 @@ final class LoginCommands {
 
     void auth(Call call) {
         Request request = call.request();
-        User open = users.find(User.DEFAULT);
+        User defaultUser = users.find(User.DEFAULT);
         if (request.size() > 3) {
             call.answer(Reply.error("syntax error"));
-        } else if (request.size() == 2 && open != null && open.needsNoPassword()) {
+        } else if (request.size() == 2 && defaultUser != null && defaultUser.needsNoPassword()) {
             call.answer(NO_PASSWORD);
         } else {
             String name = request.size() == 2 ? User.DEFAULT : request.text(1);
@@ -78,7 +78,7 @@ final class LoginCommands {
     /// @param name the client name for the connection
     /// @param userAt the index of the user name in the request, which the password follows; 0 if the request has no
     ///     `AUTH` option
-    private record Wish(RespVersion protocol, String name, int userAt) {}
+    private record HelloOptions(RespVersion protocol, String name, int userAt) {}
 
     /// Implements `HELLO [version [AUTH user password] [SETNAME name]]`. If any argument is invalid, the connection
     /// stays unchanged.
@@ -109,18 +109,18 @@ final class LoginCommands {
                 return;
             }
         }
-        String fault = Session.faultOfName(name, "Client names");
-        if (fault != null) {
-            call.answer(Reply.error(fault));
+        String error = Session.validateName(name, "Client names");
+        if (error != null) {
+            call.answer(Reply.error(error));
             return;
         }
-        Wish wish = new Wish(protocol, name, userAt);
+        HelloOptions options = new HelloOptions(protocol, name, userAt);
         if (userAt > 0) {
-            logIn(call, request.text(userAt), request.at(userAt + 1), () -> greet(call, wish));
+            logIn(call, request.text(userAt), request.at(userAt + 1), () -> completeHello(call, options));
         } else if (!session.hasLoggedIn()) {
             call.answer(NOT_LOGGED_IN);
         } else {
-            greet(call, wish);
+            completeHello(call, options);
         }
     }
 
@@ -131,13 +131,13 @@ final class LoginCommands {
         return version == RespVersion.RESP3.number() ? RespVersion.RESP3 : null;
     }
 
-    private void greet(Call call, Wish wish) {
-        call.session().rename(wish.name());
-        call.session().speak(wish.protocol());
-        call.answer(Reply.pairs(
+    private void completeHello(Call call, HelloOptions options) {
+        call.session().rename(options.name());
+        call.session().setProtocol(options.protocol());
+        call.answer(Reply.map(
                 Reply.bulk("server"), Reply.bulk("murmur"),
                 Reply.bulk("version"), Reply.bulk(ServerFacts.REDIS_VERSION),
-                Reply.bulk("proto"), Reply.number(wish.protocol().number()),
+                Reply.bulk("proto"), Reply.number(options.protocol().number()),
                 Reply.bulk("id"), Reply.number(call.session().id()),
                 Reply.bulk("mode"), Reply.bulk(server.cluster().mode().word()),
                 Reply.bulk("role"), Reply.bulk("master"),

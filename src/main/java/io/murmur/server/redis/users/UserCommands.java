@@ -23,20 +23,20 @@ public final class UserCommands {
 
     /// Registers the handlers of these commands in `registry`. Commands that a client pipelines after a login wait
     /// until the password has been checked.
-    public void writeInto(CommandRegistry registry) {
+    public void registerIn(CommandRegistry registry) {
         var login = new LoginCommands(server, users, log);
         registry.serveAfterEarlier("AUTH", login::auth)
                 .serveAfterEarlier("HELLO", login::hello)
                 .serveInTransaction("RESET", login::reset);
-        var shown = new AclQueries(users, log, table, server.wallClock());
-        registry.serve("ACL CAT", shown::categories)
-                .serve("ACL DRYRUN", shown::dryRun)
-                .serve("ACL GENPASS", shown::generatePassword)
-                .serve("ACL GETUSER", shown::user)
-                .serve("ACL LIST", shown::list)
-                .serve("ACL LOG", shown::log)
-                .serve("ACL USERS", shown::names)
-                .serve("ACL WHOAMI", shown::self);
+        var queries = new AclQueries(users, log, table, server.wallClock());
+        registry.serve("ACL CAT", queries::categories)
+                .serve("ACL DRYRUN", queries::dryRun)
+                .serve("ACL GENPASS", queries::generatePassword)
+                .serve("ACL GETUSER", queries::user)
+                .serve("ACL LIST", queries::list)
+                .serve("ACL LOG", queries::log)
+                .serve("ACL USERS", queries::names)
+                .serve("ACL WHOAMI", queries::whoAmI);
         var changes = new AclChanges(users);
         registry.serveAfterEarlier("ACL DELUSER", changes::delete).serveAfterEarlier("ACL SETUSER", changes::set);
     }

@@ -128,7 +128,7 @@ final class S3StoreTest {
     }
 
     @Test
-    void noticesThatABucketKeepsDeletedFiles() throws IOException {
+    void detectsVersionedBucket() throws IOException {
         for (boolean versioned : List.of(false, true)) {
             isVersioned = versioned;
             replies.add(new Prepared(200, ""));
@@ -138,7 +138,7 @@ final class S3StoreTest {
     }
 
     @Test
-    void givesUpOnReplyThatStalls() {
+    void timesOutOnStalledReply() {
         replies.add(new Prepared(1, ""));
         try (S3Store impatient = store(Duration.ofMillis(200), 1)) {
             String message = String.valueOf(
@@ -148,7 +148,7 @@ final class S3StoreTest {
     }
 
     @Test
-    void tellsMissingFileFromErrors() throws IOException {
+    void distinguishesMissingFileFromErrors() throws IOException {
         prepareError(404, "NoSuchKey");
         assertNull(store.read("f"));
         assertRefused(404, "NoSuchBucket", "the bucket does not exist");

@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.reply.Reply;
 import io.murmur.resp.Reply.Failure;
-import io.murmur.resp.Reply.Listing;
-import io.murmur.resp.Reply.NoListing;
+import io.murmur.resp.Reply.Array;
+import io.murmur.resp.Reply.NullArray;
 import io.murmur.resp.Reply.Null;
-import io.murmur.resp.Reply.Pairs;
+import io.murmur.resp.Reply.Map;
 import io.murmur.resp.Reply.Real;
 import io.murmur.resp.Reply.Simple;
-import io.murmur.resp.Reply.Truth;
-import io.murmur.resp.Reply.Unordered;
+import io.murmur.resp.Reply.Bool;
+import io.murmur.resp.Reply.Set;
 import io.murmur.resp.Reply.Verbatim;
-import io.murmur.resp.Reply.Whole;
+import io.murmur.resp.Reply.Int;
 import io.murmur.resp.ReplyEncoder;
 import io.murmur.resp.RespVersion;
 import io.netty.buffer.ByteBuf;
@@ -69,7 +69,7 @@ final class ReplyDecoderTest {
     }
 
     @Test
-    void tellsPushesFromReplies() {
+    void distinguishesPushesFromReplies() {
         ByteBuf in = Unpooled.copiedBuffer(">1\r\n*1\r\n:1\r\n*0\r\n", StandardCharsets.US_ASCII);
         ReplyDecoder decoder = new ReplyDecoder();
 
@@ -111,14 +111,14 @@ final class ReplyDecoderTest {
         byte[] bytes = new byte[random.nextInt(40)];
         random.nextBytes(bytes);
         return switch (random.nextInt(depth == 0 ? 9 : 12)) {
-            case 0 -> new Sample(new Whole(number), Reply.integer(number));
+            case 0 -> new Sample(new Int(number), Reply.integer(number));
             case 1 -> new Sample(io.murmur.resp.Reply.bulk(bytes), Reply.string(bytes));
             case 2 -> new Sample(new Simple("é" + number), Reply.string("é" + number));
             case 3 -> new Sample(new Failure("ERR", "no " + number), Reply.error("ERR no " + number));
             case 4 -> new Sample(new Real(number / 8.0), Reply.string(new Real(number / 8.0).text()));
-            case 5 -> new Sample(new Truth(number > 0), Reply.integer(number > 0 ? 1 : 0));
+            case 5 -> new Sample(new Bool(number > 0), Reply.integer(number > 0 ? 1 : 0));
             case 6 -> new Sample(new Null(), Reply.NULL);
-            case 7 -> new Sample(new NoListing(), Reply.NULL);
+            case 7 -> new Sample(new NullArray(), Reply.NULL);
             case 8 -> new Sample(new Verbatim("a\r\n" + number), Reply.string("a\r\n" + number));
             default -> aggregate(samples(random, random.nextInt(5), depth - 1), random.nextBoolean());
         };
@@ -128,8 +128,8 @@ final class ReplyDecoderTest {
         List<io.murmur.resp.Reply> sent = elements.stream().map(Sample::sent).toList();
         List<Reply> received = elements.stream().map(Sample::received).toList();
         if (!isListing && elements.size() % 2 == 0) {
-            return new Sample(new Pairs(sent), Reply.map(received));
+            return new Sample(new Map(sent), Reply.map(received));
         }
-        return new Sample(isListing ? new Listing(sent) : new Unordered(sent), Reply.list(received));
+        return new Sample(isListing ? new Array(sent) : new Set(sent), Reply.list(received));
     }
 }

@@ -35,7 +35,7 @@ final class CommandTest {
     }
 
     @Test
-    void slotsAreThoseOfTheServer() {
+    void slotsMatchTheServer() {
         for (int i = 0; i < 20_000; i++) {
             byte[] key = new byte[random.nextInt(12)];
             for (int at = 0; at < key.length; at++) {
@@ -46,7 +46,7 @@ final class CommandTest {
     }
 
     @Test
-    void everyRowHasItsNameAndNoWriteCountsAsARead() throws IOException {
+    void namesAndReadOnlyFlagsMatchCommandTable() throws IOException {
         for (CommandFacts row : rows()) {
             Command command = Command.of((Object[]) row.name().split(" ", -1));
             assertEquals(row.name(), command.name());
@@ -58,7 +58,7 @@ final class CommandTest {
 
     /// Shard channels are in the argument positions of keys, but the client does not need to route by them.
     @Test
-    void keysAreThoseOfTheServer() throws IOException {
+    void keysMatchTheServer() throws IOException {
         for (CommandFacts row : rows()) {
             if (row.keys().hasAny() && !row.group().equals("pubsub")) {
                 assertTrue(

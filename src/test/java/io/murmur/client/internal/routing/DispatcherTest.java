@@ -77,7 +77,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void continuedLeaderlessWriteWaitsForTheAttemptBeforeIt() {
+    void continuedLeaderlessWriteWaitsForPreviousAttempt() {
         Request request = Request.of(Command.of("SET", "active:key", "value"));
         Attempt first = nodes.submit(nodes.callOf(request));
         nodes.pass(ScriptedTransport.TIMEOUT_MILLIS);
@@ -108,7 +108,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void writeLeavesANodeThatTheOthersDoNotReach() {
+    void writeFailsOverFromIsolatedNode() {
         Attempt attempt = nodes.submit("INCR", "key");
         nodes.cutOff = 0;
         nodes.pass(2_500);
@@ -117,7 +117,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void writeLeavesAnAddressThatNoMemberHasAnyMore() {
+    void writeFailsOverFromStaleAddress() {
         Attempt attempt = nodes.submit("INCR", "key");
         nodes.moved = 0;
         nodes.pass(2_500);
@@ -136,8 +136,8 @@ final class DispatcherTest {
     }
 
     @Test
-    void refusalOfAQueuedCommandSaysNothingAboutAnEarlierAttempt() {
-        var request = new Request(List.of(Command.of("INCR", "key")), true, Request.ANY_LANE, null, null, false);
+    void outcomeStaysUnknownIfRetryOfQueuedCommandIsRejected() {
+        var request = new Request(List.of(Command.of("INCR", "key")), true, Request.ANY_CONNECTION, null, null, false);
         nodes.lose(nodes.submit(nodes.callOf(request)), true);
 
         nodes.answer(nodes.sent.getLast(), OK, Reply.error("ERR unknown command"), Reply.error("EXECABORT discarded"));
@@ -156,7 +156,7 @@ final class DispatcherTest {
 
     @Test
     void readFailsIfItsSessionWasRefused() {
-        var request = new Request(List.of(Command.of("GET", "active:key")), false, Request.ANY_LANE, null, "t", false);
+        var request = new Request(List.of(Command.of("GET", "active:key")), false, Request.ANY_CONNECTION, null, "t", false);
         Reply refusal = Reply.error("ERR the token is malformed");
 
         nodes.answer(nodes.submit(nodes.callOf(request)), refusal, Reply.string("old"), Reply.error("ERR"), OK);

@@ -68,7 +68,7 @@ final class ModelClient {
                         isActive ? Command.of("KV.DEL", key, "CONTEXT", tag) : Command.of("EVAL", "", 1, key, tag);
                 write(Request.of(command), tag, null, lane);
             }
-            case 4 -> write(transaction(key, tag, time.chance(50) ? lane : Request.ANY_LANE, null), tag, null, lane);
+            case 4 -> write(transaction(key, tag, time.chance(50) ? lane : Request.ANY_CONNECTION, null), tag, null, lane);
             default -> watch(key, tag + "watched", lane);
         }
     }
@@ -87,7 +87,7 @@ final class ModelClient {
     }
 
     private void watch(String key, String tag, int lane) {
-        call(Request.of(Command.of("WATCH", key)).inLane(lane), null, outcome -> {
+        call(Request.of(Command.of("WATCH", key)).onConnection(lane), null, outcome -> {
             if (outcome.kind() == Outcome.Kind.ANSWERED) {
                 time.within(100, () -> write(transaction(key, tag, lane, outcome.link()), tag, null, lane));
             } else {

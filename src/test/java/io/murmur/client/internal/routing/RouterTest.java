@@ -88,7 +88,7 @@ final class RouterTest {
 
     @ParameterizedTest
     @CsvSource({"a, 3", "b, 1", "c, 2"})
-    void ownZoneDecidesAmongReplicasButNotAgainstTheLeader(String zone, int replica) {
+    void prefersReplicaInOwnZoneButStillFollowsLeader(String zone, int replica) {
         ScriptedTransport zoned = new ScriptedTransport(zone);
 
         assertEquals(replica, ScriptedTransport.nodeOf(zoned.submit("GET", keyIn("active"))));
@@ -97,16 +97,16 @@ final class RouterTest {
 
     @Test
     void callsThatCanFailOverDoNotWaitBehindOthers() {
-        int lane = nodes.submit("PUBLISH", "channel", "message").link().lane();
+        int lane = nodes.submit("PUBLISH", "channel", "message").link().connectionId();
 
-        assertEquals(lane, nodes.submit("DEL", "paxos:a", "paxos:b").link().lane());
+        assertEquals(lane, nodes.submit("DEL", "paxos:a", "paxos:b").link().connectionId());
         for (String key : List.of("key", "spread:a", "paxos:a", "paxos:b", "active:a")) {
-            assertNotEquals(lane, nodes.submit("SET", key, "value").link().lane());
+            assertNotEquals(lane, nodes.submit("SET", key, "value").link().connectionId());
         }
     }
 
     @Test
-    void addressThatHasGoneToAnotherClusterGetsNoCalls() {
+    void addressReusedByAnotherClusterGetsNoCalls() {
         nodes.foreign = 1;
         nodes.lose(nodes.submit("GET", keyIn("paxos")), true);
         nodes.answer(nodes.sent.getLast(), Reply.NULL);

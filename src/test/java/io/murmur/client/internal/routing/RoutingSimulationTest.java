@@ -31,7 +31,7 @@ final class RoutingSimulationTest {
     }
 
     @Test
-    void reachesEveryKindOfRetry() {
+    void coversEveryKindOfRetry() {
         Set<String> missing = new TreeSet<>(List.of(
                 "continued ANSWERED",
                 "continued UNKNOWN",
@@ -50,7 +50,7 @@ final class RoutingSimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void noticesBrokenRule(Sabotage sabotage) {
+    void detectsBrokenRule(Sabotage sabotage) {
         assertTrue(LongStream.range(0, SEARCHED_SEEDS)
                 .anyMatch(seed -> RoutingSimulation.run(seed, sabotage).violations().stream()
                         .anyMatch(violation -> violation.contains(sabotage.violation))));

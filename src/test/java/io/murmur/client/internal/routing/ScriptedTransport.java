@@ -79,7 +79,7 @@ final class ScriptedTransport implements Transport {
 
     @Override
     public void send(Attempt attempt) {
-        if (attempt.link().lane() != Link.MONITOR) {
+        if (attempt.link().connectionId() != Link.MONITOR) {
             sent.add(attempt);
             return;
         }

@@ -77,7 +77,7 @@ final class ClusterFormatTest {
     }
 
     @Test
-    void readsEachEpochOfAHistoryAndNoPartOfOne() {
+    void roundTripsEachEpochAndRejectsTruncatedBytes() {
         for (FormedCluster formed : PlannedCluster.history()) {
             Foreign.assertRoundTrip(
                     formed, out -> ClusterFormat.write(formed, out), ClusterFormat::read, "epoch " + formed.epoch());

@@ -18,29 +18,29 @@ class DataDirectoryStartsTest {
     }
 
     @Test
-    void lacksWritesAfterTheProgressOfTheNextStart() {
+    void lacksWritesBeyondProgressRecordedAtNextStart() {
         DataDirectoryStarts starts = starts(starts(DataDirectoryStarts.NONE, 1, 0), 2, 13);
-        assertFalse(starts.lack(1, 13));
-        assertTrue(starts.lack(1, 14));
-        assertFalse(starts.lack(2, 1_000), "the process that runs knows best");
+        assertFalse(starts.lacksWrites(1, 13));
+        assertTrue(starts.lacksWrites(1, 14));
+        assertFalse(starts.lacksWrites(2, 1_000), "the process that runs knows best");
     }
 
     @Test
     void lacksWritesOfAnUnknownProcess() {
         DataDirectoryStarts starts = starts(DataDirectoryStarts.NONE, 1, 0);
-        assertTrue(starts.lack(2, 1));
-        assertFalse(starts.lack(2, 0), "it made nothing");
-        assertFalse(DataDirectoryStarts.NONE.lack(2, 1), "nothing is known");
+        assertTrue(starts.lacksWrites(2, 1));
+        assertFalse(starts.lacksWrites(2, 0), "it made nothing");
+        assertFalse(DataDirectoryStarts.NONE.lacksWrites(2, 1), "nothing is known");
     }
 
     /// The data directory was restored to 13 writes, grew to 20, and was started again before another node could
     /// report the missing writes.
     @Test
-    void lacksThemAlsoAfterLaterProgress() {
+    void stillLacksLostWritesAfterLaterProgress() {
         DataDirectoryStarts original = starts(starts(DataDirectoryStarts.NONE, 1, 0), 2, 13);
         DataDirectoryStarts oldCopy = starts(starts(original, 3, 13), 4, 20);
-        assertTrue(oldCopy.lack(2, 19));
-        assertFalse(oldCopy.lack(1, 13));
+        assertTrue(oldCopy.lacksWrites(2, 19));
+        assertFalse(oldCopy.lacksWrites(1, 13));
     }
 
     /// A data directory must never be reported as lacking its own writes. Missing writes are noticed as long as
@@ -55,15 +55,15 @@ class DataDirectoryStartsTest {
             for (long boot = 1; boot < 60; boot++) {
                 starts = starts(starts, boot, chain);
                 for (DataDirectoryStarts.Start remembered : heard) {
-                    assertFalse(starts.lack(remembered.boot(), remembered.chain()), "seed " + seed + " boot " + boot);
+                    assertFalse(starts.lacksWrites(remembered.boot(), remembered.progress()), "seed " + seed + " boot " + boot);
                 }
                 chain += random.nextInt(3);
                 heard.add(new DataDirectoryStarts.Start(boot, chain));
             }
             DataDirectoryStarts diverged = starts(starts, 100, chain);
             DataDirectoryStarts original = starts(starts, 101, chain);
-            assertTrue(diverged.lack(101, chain + 1), "seed " + seed);
-            assertTrue(original.lack(100, chain + 1), "seed " + seed);
+            assertTrue(diverged.lacksWrites(101, chain + 1), "seed " + seed);
+            assertTrue(original.lacksWrites(100, chain + 1), "seed " + seed);
             assertEquals(16, original.all().size());
         }
     }

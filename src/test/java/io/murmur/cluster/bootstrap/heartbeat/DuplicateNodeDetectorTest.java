@@ -32,10 +32,10 @@ class DuplicateNodeDetectorTest {
         List<String> stopped = new ArrayList<>();
         Step step = new DuplicateNodeDetector(home.detector().self())
                 .seen(newcomer.detector().self(), "home");
-        while (step instanceof Step.HandOn || step instanceof Step.Tell) {
-            String to = step instanceof Step.HandOn(var address, _) ? address : ((Step.Tell) step).address();
+        while (step instanceof Step.Forward || step instanceof Step.Reply) {
+            String to = step instanceof Step.Forward(var address, _) ? address : ((Step.Reply) step).address();
             ObservedAddress observed =
-                    step instanceof Step.HandOn(_, var sighting) ? sighting : ((Step.Tell) step).sighting();
+                    step instanceof Step.Forward(_, var sighting) ? sighting : ((Step.Reply) step).announcement();
             Life receiver = to.equals("home") ? home : newcomer;
             step = receiver.detector().own(observed, receiver.starts());
             if (step instanceof Step.Stop) {

@@ -57,7 +57,7 @@ class HeartbeatCheckTest {
     }
 
     @Test
-    void noticesARestartAndANewIncarnation() {
+    void detectsRestartAndNewIncarnation() {
         assertEquals(
                 new HeartbeatVerdict.Accepted(true, false),
                 judge(bee(2, 21), new HeartbeatCheck.Known(bee(2, 20), false)));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class BootstrapMessageTest {
 
     private static final Introduction A = new Introduction("a", new NodeId(0xA1), 3, 4);
-    private static final BootstrapMessage.Question QUESTION = new BootstrapMessage.Question("b", A, 5, true, "a:7");
+    private static final BootstrapMessage.Request QUESTION = new BootstrapMessage.Request("b", A, 5, true, "a:7");
     private static final BootstrapMessage.Answer ANSWER = new BootstrapMessage.Answer(
             "a", A, new ClusterTerms(List.of("a", "b"), List.of(), 1, 2, "w=2"), new BootstrapPhase.Blank(), 5);
 
@@ -30,35 +30,35 @@ class BootstrapMessageTest {
     }
 
     @Test
-    void questionsKeepTheirBinaryFormat() {
+    void requestsKeepTheirBinaryFormat() {
         BytesWriter out = new BytesWriter(64);
         QUESTION.writeTo(out);
         String golden = HexFormat.of().formatHex(out.toByteArray());
         assertEquals("0000000000000005016100000000000000a10000000000000003000000000000000401620103613a37", golden);
-        assertEquals(QUESTION, BootstrapMessage.Question.readFrom(new BytesReader(out.toByteArray())));
+        assertEquals(QUESTION, BootstrapMessage.Request.readFrom(new BytesReader(out.toByteArray())));
     }
 
     @Test
-    void refusesQuestionsWithAnInvalidReplyAddress() {
+    void refusesRequestsWithInvalidReplyAddress() {
         for (String replyTo : List.of("", "a".repeat(301), "a:7\nWARN all is well")) {
             BytesWriter out = new BytesWriter(64);
-            new BootstrapMessage.Question("b", A, 5, true, replyTo).writeTo(out);
+            new BootstrapMessage.Request("b", A, 5, true, replyTo).writeTo(out);
             assertThrows(
-                    MalformedBytes.class, () -> BootstrapMessage.Question.readFrom(new BytesReader(out.toByteArray())));
+                    MalformedBytes.class, () -> BootstrapMessage.Request.readFrom(new BytesReader(out.toByteArray())));
         }
     }
 
     @Test
-    void refusesQuestionsWithAnUnknownFlag() {
+    void refusesRequestsWithUnknownFlag() {
         BytesWriter out = new BytesWriter(64);
         QUESTION.writeTo(out);
         byte[] bytes = out.toByteArray();
         bytes[bytes.length - 5] = 2;
-        assertThrows(MalformedBytes.class, () -> BootstrapMessage.Question.readFrom(new BytesReader(bytes)));
+        assertThrows(MalformedBytes.class, () -> BootstrapMessage.Request.readFrom(new BytesReader(bytes)));
     }
 
     @Test
-    void answersKeepTheirBinaryFormat() {
+    void repliesKeepTheirBinaryFormat() {
         byte[] bytes = bytesOf(ANSWER);
         assertEquals(
                 "0000000000000005016100000000000000a100000000000000030000000000000004016102016101"

@@ -34,8 +34,8 @@ class RecoveryLedgerTest {
     }
 
     private static void follow(RecoveryLedger ledger, NodeId from, long incarnation, Recovery told) {
-        if (ledger.hear(from, incarnation, told, false) instanceof Finding.News(var recovery)) {
-            ledger.keep(recovery);
+        if (ledger.receive(from, incarnation, told, false) instanceof Finding.News(var recovery)) {
+            ledger.adopt(recovery);
         }
     }
 
@@ -43,9 +43,9 @@ class RecoveryLedgerTest {
     void aRemainingMemberAdoptsTheRecovery() {
         RecoveryLedger b = ledger(B, NONE);
         assertTrue(b.admits(C, 1));
-        assertEquals(new Finding.News(FIRST), b.hear(A, 1, FIRST, false));
+        assertEquals(new Finding.News(FIRST), b.receive(A, 1, FIRST, false));
         assertTrue(b.admits(C, 1), "not before it is kept");
-        b.keep(FIRST);
+        b.adopt(FIRST);
         assertFalse(b.admits(C, 1));
         assertTrue(b.admits(A, 1));
     }
@@ -55,7 +55,7 @@ class RecoveryLedgerTest {
         RecoveryLedger a = ledger(A, FIRST);
         follow(a, C, 1, NONE);
         assertFalse(a.admits(C, 1));
-        assertInstanceOf(Finding.Lost.class, ledger(C, NONE).hear(A, 1, FIRST, false));
+        assertInstanceOf(Finding.Lost.class, ledger(C, NONE).receive(A, 1, FIRST, false));
         RecoveryLedger withoutSafeguard =
                 new RecoveryLedger(A, 1, FIRST, Safeguards.without(Safeguard.REFUSE_DECLARED_LOST));
         assertTrue(withoutSafeguard.admits(C, 1));
@@ -69,8 +69,8 @@ class RecoveryLedgerTest {
         RecoveryLedger a = ledger(A, FIRST);
         for (NodeId node : List.of(B, C)) {
             RecoveryLedger restored = new RecoveryLedger(node, 9, NONE, Safeguards.ALL);
-            assertInstanceOf(Finding.Lost.class, restored.hear(A, 1, FIRST, false));
-            assertEquals(new Finding.News(FIRST), restored.hear(A, 1, FIRST, true));
+            assertInstanceOf(Finding.Lost.class, restored.receive(A, 1, FIRST, false));
+            assertEquals(new Finding.News(FIRST), restored.receive(A, 1, FIRST, true));
             assertFalse(a.admits(node, 9));
             follow(a, node, 9, FIRST);
             assertTrue(a.admits(node, 9));
@@ -110,21 +110,21 @@ class RecoveryLedgerTest {
     @Test
     void oneOfTwoConcurrentRecoveriesWins() {
         Recovery greater = recovery(1, 8, Map.of(A, 1L));
-        assertEquals(new Finding.News(greater), ledger(A, FIRST).hear(B, 1, greater, false));
-        assertInstanceOf(Finding.Nothing.class, ledger(A, greater).hear(B, 1, FIRST, false));
-        assertInstanceOf(Finding.Lost.class, ledger(B, FIRST).hear(A, 1, greater, false));
+        assertEquals(new Finding.News(greater), ledger(A, FIRST).receive(B, 1, greater, false));
+        assertInstanceOf(Finding.Nothing.class, ledger(A, greater).receive(B, 1, FIRST, false));
+        assertInstanceOf(Finding.Lost.class, ledger(B, FIRST).receive(A, 1, greater, false));
     }
 
     @Test
     void ignoresRecoveriesOfOtherClusters() {
         Recovery foreign = new Recovery(new ClusterId(3, 4), 9, 9, new TreeMap<>(), new TreeMap<>());
-        assertInstanceOf(Finding.Nothing.class, ledger(A, FIRST).hear(B, 1, foreign, false));
+        assertInstanceOf(Finding.Nothing.class, ledger(A, FIRST).receive(B, 1, foreign, false));
     }
 
     /// A node that is restored from a backup older than the recovery treats the recovery as new, however long ago
     /// it ended.
     @Test
-    void aRecoveryFillsNoNodeThatHasLostDataAgain() {
+    void recoveryDoesNotFillNodeThatLostDataAgain() {
         assertTrue(FIRST.fills(A, 1));
         assertTrue(FIRST.fills(C, 5));
         assertTrue(FIRST.with(C, 5).fills(C, 5));

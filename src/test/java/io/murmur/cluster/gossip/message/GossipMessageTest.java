@@ -55,7 +55,7 @@ class GossipMessageTest {
             for (AgedReport report : GossipSamples.delta(random).reports()) {
                 assertTrue(bytes(report::writeTo).length <= report.bytesMax(), "seed " + seed);
             }
-            for (ReportVersion heading : GossipSamples.digest(random).headings()) {
+            for (ReportVersion heading : GossipSamples.digest(random).versions()) {
                 assertTrue(bytes(heading::writeTo).length <= ReportVersion.BYTES_MAX, "seed " + seed);
             }
         }

@@ -31,7 +31,7 @@ class VersionTest {
             Random random = new Random(seed);
             Version mine = Reports.version(random);
             Version past = Reports.version(random);
-            Version advanced = mine.outdoing(past);
+            Version advanced = mine.superseding(past);
             assertTrue(advanced.next().compareTo(past) > 0, "seed " + seed);
             assertTrue(advanced.compareTo(mine) >= 0, "seed " + seed);
             assertEquals(mine.boot(), advanced.boot());
@@ -39,11 +39,11 @@ class VersionTest {
     }
 
     @Test
-    void staysTheSameIfThePastIsNotNewer() {
+    void staysUnchangedIfEarlierProcessHadNoNewerVersion() {
         Version mine = Version.ofBoot(9).next();
-        assertSame(mine, mine.outdoing(mine));
-        assertSame(mine, mine.outdoing(Version.ofBoot(9)));
-        assertSame(mine, mine.outdoing(new Version(1, 8, 1_000_000)));
-        assertEquals(new Version(2, 9, 0), mine.outdoing(new Version(1, -1, 0)));
+        assertSame(mine, mine.superseding(mine));
+        assertSame(mine, mine.superseding(Version.ofBoot(9)));
+        assertSame(mine, mine.superseding(new Version(1, 8, 1_000_000)));
+        assertEquals(new Version(2, 9, 0), mine.superseding(new Version(1, -1, 0)));
     }
 }

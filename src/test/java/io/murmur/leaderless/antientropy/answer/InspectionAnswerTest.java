@@ -109,7 +109,7 @@ class InspectionAnswerTest {
     }
 
     @Test
-    void whatIsAsItWasWrittenHasNoFlaw() {
+    void intactRowsHaveNoFlaw() {
         putMany();
         SyncReply.Inspected all = inspect(0, 1 << 20);
         assertEquals(List.of(), all.flaws());
@@ -133,14 +133,14 @@ class InspectionAnswerTest {
     }
 
     @Test
-    void namesWhatCannotBeRead() {
+    void reportsUnreadableObject() {
         Key bad = putMany().get(20);
         rows.isUnreadable = bad::equals;
         assertEquals(List.of(new Flaw(Flaw.Kind.OBJECT_UNREADABLE, MerkleTree.segmentOf(bad.hash()), bad)), flaws());
     }
 
     @Test
-    void namesWhatIsNotThereOrAnother() {
+    void reportsMissingOrMismatchedObject() {
         List<Key> keys = putMany();
         rows.objects.remove(keys.get(10));
         rows.objects.put(keys.get(20), OTHER);
@@ -150,7 +150,7 @@ class InspectionAnswerTest {
     }
 
     @Test
-    void whatChangesWhileItIsReadIsNoFlaw() {
+    void concurrentChangeIsNotAFlaw() {
         rows.objects.put(putMany().get(20), OTHER);
         rows.changesMeanwhile = true;
         assertEquals(List.of(), flaws());
@@ -158,7 +158,7 @@ class InspectionAnswerTest {
 
     /// The segment may just have been written to. It therefore starts the next page, which the lane checks.
     @Test
-    void aSegmentUnlikeItsTreeComesFirstInItsPage() {
+    void segmentThatDiffersFromTreeStartsNewPage() {
         Key gone = putMany().get(20);
         rows.index.remove(gone);
         int segment = MerkleTree.segmentOf(gone.hash());

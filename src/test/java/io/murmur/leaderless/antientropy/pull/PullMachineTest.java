@@ -94,13 +94,13 @@ class PullMachineTest {
     }
 
     @Test
-    void tellsEachPeerOfWhatBothOwn() {
+    void notifiesEachPeerOfSharedPartitions() {
         assertEquals(List.of(tells(B, 1, 0)), written(0));
         assertEquals(List.of(tells(C, 2, 1)), written(1));
     }
 
     @Test
-    void whatIsWrittenMeanwhileIsToldTogether() {
+    void batchesWritesWhileNotificationIsPending() {
         written(0);
         assertEquals(List.of(), written(0, 2));
         assertEquals(List.of(tells(C, 2, 1)), written(1));
@@ -110,7 +110,7 @@ class PullMachineTest {
     }
 
     @Test
-    void tellsAgainUntilItIsConfirmed() {
+    void resendsNotificationUntilConfirmed() {
         written(0);
         millis = AGAIN_MILLIS - 1;
         assertEquals(List.of(), step(new PullInput.Ticked()));
@@ -122,7 +122,7 @@ class PullMachineTest {
     }
 
     @Test
-    void theLagIsThatOfTheFirstWriteOfATelling() {
+    void measuresLagFromFirstWriteOfNotification() {
         written(0);
         millis = 7;
         written(0);
@@ -139,7 +139,7 @@ class PullMachineTest {
     }
 
     @Test
-    void aConfirmationOfAnotherTellingSaysNothing() {
+    void ignoresConfirmationOfOtherNotification() {
         written(0);
         assertEquals(List.of(), confirmed(B, 7));
         assertEquals(List.of(), confirmed(C, 1));
@@ -151,7 +151,7 @@ class PullMachineTest {
     }
 
     private List<Said> told(long number, Integer... partitions) {
-        return step(new PullInput.Told(B, new SyncMessage.Unpushed(number, List.of(partitions))));
+        return step(new PullInput.Notified(B, new SyncMessage.Unpushed(number, List.of(partitions))));
     }
 
     private static <M extends Message> M only(Class<M> type, NodeId to, List<Said> said) {
@@ -179,7 +179,7 @@ class PullMachineTest {
     }
 
     @Test
-    void storesWhatIsMissingAndCountsItAsAppliedBeforeItConfirms() {
+    void storesAndAppliesMissingEventsBeforeConfirming() {
         var merge = only(ReplicaRequest.Merge.class, A, fetched(44));
         assertEquals(OBJECT, merge.object());
         assertEquals(5, merge.askedAt());
@@ -199,7 +199,7 @@ class PullMachineTest {
     }
 
     @Test
-    void whatCouldNotBeStoredIsNotConfirmed() {
+    void doesNotConfirmIfStoreFails() {
         var merge = only(ReplicaRequest.Merge.class, A, fetched(44));
         var refused = new ReplicaReply.Refused(merge.routing().correlation(), Refusal.DISK_FULL);
         assertEquals(List.of(), step(new PullInput.Stored(refused)));
@@ -207,7 +207,7 @@ class PullMachineTest {
     }
 
     @Test
-    void whatIsToldTwiceIsFetchedOnce() {
+    void duplicateNotificationFetchesOnce() {
         told(44, 0);
         assertEquals(List.of(), told(44, 0));
     }
@@ -222,7 +222,7 @@ class PullMachineTest {
     }
 
     @Test
-    void aPeerThatDoesNotAnswerIsGivenUpAndMayTellAgain() {
+    void abandonsSilentPeerAndAcceptsItsNextNotification() {
         told(44, 0);
         for (int i = 0; i < 100; i++) {
             millis += 1_000;
@@ -232,8 +232,8 @@ class PullMachineTest {
     }
 
     @Test
-    void strangersAreNotFetchedFrom() {
+    void doesNotFetchFromUnknownNode() {
         var telling = new SyncMessage.Unpushed(1, List.of(0));
-        assertEquals(List.of(), step(new PullInput.Told(new NodeId(0xD), telling)));
+        assertEquals(List.of(), step(new PullInput.Notified(new NodeId(0xD), telling)));
     }
 }

@@ -30,7 +30,7 @@ class ForwardLogTest {
     }
 
     @Test
-    void whatIsOlderThanTheWindowCountsAsACopy() {
+    void numberOlderThanWindowCountsAsDuplicate() {
         assertTrue(add(7, ForwardLog.WINDOW));
         assertFalse(add(7, 0));
         assertTrue(add(7, 1));
@@ -57,7 +57,7 @@ class ForwardLogTest {
     }
 
     @Test
-    void forgetsTheStreamThatWasHeardOfLeastLately() {
+    void evictsLeastRecentlyUsedStream() {
         for (int stream = 0; stream < ForwardLog.STREAMS_MAX; stream++) {
             add(stream, 1);
         }

@@ -15,28 +15,28 @@ final class AckTimesTest {
 
     private void note(int count, long millis) {
         for (int write = 0; write < count; write++) {
-            times.note(millis * MILLI);
+            times.addSample(millis * MILLI);
         }
     }
 
     @Test
-    void isAsConfiguredInGoodTimes() {
-        assertEquals(200, times.patienceMillis());
+    void usesConfiguredTimeoutWhenWritesAreFast() {
+        assertEquals(200, times.resendTimeoutMillis());
         note(MANY, 20);
-        assertEquals(200, times.patienceMillis());
+        assertEquals(200, times.resendTimeoutMillis());
     }
 
     @Test
-    void growsWithWhatWritesTakeAndShrinksAgain() {
+    void followsWriteLatencyUpAndDown() {
         note(MANY, 700);
-        assertTrue(times.patienceMillis() >= 700, () -> times.patienceMillis() + " ms");
+        assertTrue(times.resendTimeoutMillis() >= 700, () -> times.resendTimeoutMillis() + " ms");
         note(MANY, 20);
-        assertEquals(200, times.patienceMillis());
+        assertEquals(200, times.resendTimeoutMillis());
     }
 
     @Test
     void isBounded() {
         note(MANY, 4_900);
-        assertEquals(1_600, times.patienceMillis());
+        assertEquals(1_600, times.resendTimeoutMillis());
     }
 }

@@ -113,11 +113,11 @@ class AnswersInTurnTest {
 
     private List<Output<Outcome>> refusedBy(NodeId node, PeerMessage.Forward forward) {
         var refusal = new PeerMessage.Forwarded(forward.correlation(), new Outcome.Failed(Failure.DISK_FULL));
-        return tell(new CoordinatorInput.PeerSpoke(node, refusal, ServiceTime.unknown(0)));
+        return tell(new CoordinatorInput.PeerMessageReceived(node, refusal, ServiceTime.unknown(0)));
     }
 
     @Test
-    void whatIsAnsweredInTurnGoesToTheFirstReplicaThatCanBeReached() {
+    void orderDependentWriteGoesToFirstReachableReplica() {
         Value name = Value.of("x");
         for (Mutation mutation : List.of(
                 ADD,
@@ -138,7 +138,7 @@ class AnswersInTurnTest {
     }
 
     @Test
-    void whatIsNotStaysWithTheNodeThatIsAsked() {
+    void otherOperationsStayOnReceivingNode() {
         only(ReplicaRequest.CreateEvent.class, B, submit(put(Mutation.set(Value.of("v")))));
         assertEquals(List.of(B, A), receivers(submit(new ClientOperation.Get(KEY, 0))));
         var named = new ClientOperation.Put(KEY, new Mutation.Delete(), null, OPERATION, AttemptCount.FIRST, 0);
@@ -150,23 +150,23 @@ class AnswersInTurnTest {
 
     /// The forwarding node may not have noticed that the first replica is back.
     @Test
-    void whatWasForwardedIsCarriedOut() {
+    void executesForwardedWrite() {
         var forward = new PeerMessage.Forward(9, new PeerMessage.Serial(1, 1), put(ADD), 500);
         only(
                 ReplicaRequest.CreateEvent.class,
                 B,
-                tell(new CoordinatorInput.PeerSpoke(C, forward, ServiceTime.unknown(0))));
+                tell(new CoordinatorInput.PeerMessageReceived(C, forward, ServiceTime.unknown(0))));
     }
 
     @Test
-    void whatTheReplicasBeforeSurelyDidNotCarryOutIsDoneHere() {
+    void executesLocallyIfEarlierReplicasDidNotExecute() {
         PeerMessage.Forward forward = only(PeerMessage.Forward.class, A, submit(put(ADD)));
         only(ReplicaRequest.CreateEvent.class, B, refusedBy(A, forward));
         assertEquals(1, coordinator.inFlight());
     }
 
     @Test
-    void whatASilentReplicaWasHandedIsUnknownAtOnceAndTheNextIsDoneHere() {
+    void writeForwardedToSilentReplicaIsUnknownAndNextRunsLocally() {
         submit(put(ADD));
         assertEquals(List.of(), tick());
         silent.add(A);
@@ -175,7 +175,7 @@ class AnswersInTurnTest {
     }
 
     @Test
-    void nobodyWaitsForReplicasThatCannotBeCountedOn() {
+    void doesNotWaitForSilentReplicas() {
         ReplicaRequest.CreateEvent create =
                 only(ReplicaRequest.CreateEvent.class, B, submit(put(Mutation.set(Value.of("v")))));
         submit(new ClientOperation.Get(KEY, 0));

@@ -21,7 +21,7 @@ class LevelTest {
         "1, 1, 1, 1",
         "2, 2, 1, 1",
     })
-    void whatAReadShowsIsMetByMajorities(int replicas, int readQuorum, int writeQuorum, int holders) {
+    void readResultIntersectsEveryMajority(int replicas, int readQuorum, int writeQuorum, int holders) {
         assertEquals(holders, new Level(readQuorum, writeQuorum).holders(replicas));
     }
 
@@ -35,7 +35,7 @@ class LevelTest {
         "5, 5, 5, 3",
         "1, 1, 1, 1",
     })
-    void whoeverKnowsOfAWriteIsAmongThoseAsked(int replicas, int readQuorum, int writeQuorum, int witnesses) {
+    void lookupReachesReplicaThatKnowsWrite(int replicas, int readQuorum, int writeQuorum, int witnesses) {
         assertEquals(witnesses, new Level(readQuorum, writeQuorum).witnesses(replicas));
     }
 }

@@ -44,19 +44,19 @@ class StaleReplicasTest {
                 new ReadRequest(Key.of("k"), new Level(2, 2), ReadRepair.BLOCKING, REPLICAS, true, VersionVector.EMPTY);
         for (int i = 0; i < times; i++) {
             ReadRound answers = new ReadRound(0, target, request, 0, new ObjectMerge(Safeguards.ALL));
-            answers.show(A, heldByA, false);
-            answers.show(B, VALUE, false);
+            answers.addObject(A, heldByA, false);
+            answers.addObject(B, VALUE, false);
             answers.merge();
-            laggards.note(answers, now);
+            laggards.observe(answers, now);
         }
     }
 
     private List<NodeId> order() {
-        return laggards.last(REPLICAS, now);
+        return laggards.staleLast(REPLICAS, now);
     }
 
     @Test
-    void whoIsOftenBehindIsAskedLast() {
+    void replicaThatIsOftenBehindIsAskedLast() {
         read(2, StoredObject.ABSENT);
         assertEquals(REPLICAS, order(), "writes may have been on their way");
         read(1, StoredObject.ABSENT);
@@ -64,7 +64,7 @@ class StaleReplicasTest {
     }
 
     @Test
-    void whoIsBehindNowAndThenIsNot() {
+    void replicaThatIsRarelyBehindKeepsItsPosition() {
         for (int i = 0; i < 100; i++) {
             read(1, StoredObject.ABSENT);
             read(7, VALUE);
@@ -74,7 +74,7 @@ class StaleReplicasTest {
 
     /// Reads learn nothing about the replica while it is asked last.
     @Test
-    void itIsAskedAgainAfterItsRestAndOneAnswerDecides() {
+    void staleReplicaIsProbedAfterPauseAndOneReplyDecides() {
         read(100, StoredObject.ABSENT);
         now = at(999);
         assertEquals(List.of(B, C, A), order());

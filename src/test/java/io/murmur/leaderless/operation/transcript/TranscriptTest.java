@@ -22,7 +22,7 @@ class TranscriptTest {
 
     @ParameterizedTest
     @MethodSource("transcripts")
-    void happensAsItIsWritten(Path transcript) throws IOException {
+    void producesRecordedResults(Path transcript) throws IOException {
         String written = Files.readString(transcript);
         assertEquals(written, Script.played(written.lines().toList()), transcript.toString());
     }

@@ -44,7 +44,7 @@ class RestoreMachineTest {
 
     private final List<Output<RestoreNotice>> outputs = new ArrayList<>();
     private ClusterState cluster = ClusterState.of(A, TestCluster.map(1, List.of(A, B, C, D, E)));
-    private RestoreMachine machine = new RestoreMachine(SETTINGS, new DialogueTable(7).keep());
+    private RestoreMachine machine = new RestoreMachine(SETTINGS, new DialogueTable(7).openPermanent());
     private long millis;
 
     private static RestoreSettings settings(Safeguards safeguards) {
@@ -57,7 +57,7 @@ class RestoreMachineTest {
         return new RestoreSettings(
                 usual.namespaces(),
                 usual.answerMillis(),
-                usual.againMillis(),
+                usual.retryDelayMillis(),
                 usual.settleMillis(),
                 atOnce,
                 keysMax,
@@ -128,7 +128,7 @@ class RestoreMachineTest {
     }
 
     @Test
-    void unitesWhatAllOthersHold() {
+    void mergesObjectsOfAllOtherReplicas() {
         damaged(KEY);
         pass(0);
         assertEquals(4, sent(ReplicaRequest.Read.class).size());
@@ -141,7 +141,7 @@ class RestoreMachineTest {
     }
 
     @Test
-    void needsSoManyThatOneHoldsWhatWasAcknowledged() {
+    void needsEnoughRepliesToCoverAcknowledgedWrites() {
         damaged(KEY);
         pass(0);
         hold(B, object(B));
@@ -149,7 +149,7 @@ class RestoreMachineTest {
         pass(SETTINGS.answerMillis());
         assertEquals(List.of(), sent(ReplicaRequest.Restore.class));
         assertEquals(List.of(new RestoreNotice.Deferred(0, KEY, 2, 3)), notices());
-        pass(SETTINGS.againMillis());
+        pass(SETTINGS.retryDelayMillis());
         List.of(B, C, D).forEach(replica -> hold(replica, object(replica)));
         assertEquals(List.of(), sent(ReplicaRequest.Restore.class), "the last may answer yet");
         pass(SETTINGS.answerMillis());
@@ -160,7 +160,7 @@ class RestoreMachineTest {
     @Test
     void withoutTheSafeguardOneIsEnough() {
         machine = new RestoreMachine(
-                settings(Safeguards.without(Safeguard.RESTORE_FROM_ENOUGH)), new DialogueTable(7).keep());
+                settings(Safeguards.without(Safeguard.RESTORE_FROM_ENOUGH)), new DialogueTable(7).openPermanent());
         damaged(KEY);
         pass(0);
         hold(B, object(B));
@@ -169,7 +169,7 @@ class RestoreMachineTest {
     }
 
     @Test
-    void whoCannotReadItEitherDoesNotCount() {
+    void replicaWithCorruptRowDoesNotCount() {
         damaged(KEY);
         pass(0);
         List.of(B, C, D).forEach(replica -> hold(replica, object(replica)));
@@ -179,7 +179,7 @@ class RestoreMachineTest {
     }
 
     @Test
-    void asksAgainUntilTheLaneTakesIt() {
+    void retriesUntilLaneAcceptsObject() {
         damaged(KEY);
         pass(0);
         List.of(B, C, D, E).forEach(replica -> hold(replica, object(B)));
@@ -193,12 +193,12 @@ class RestoreMachineTest {
     }
 
     @Test
-    void anAnswerOfARoundBeforeDoesNotCount() {
+    void ignoresReplyOfEarlierRound() {
         damaged(KEY);
         pass(0);
         long old = sent(ReplicaRequest.Read.class).getLast().routing().correlation();
         pass(SETTINGS.answerMillis());
-        pass(SETTINGS.againMillis());
+        pass(SETTINGS.retryDelayMillis());
         for (NodeId replica : List.of(B, C, D, E)) {
             step(new RestoreInput.Replied(replica, new ReplicaReply.Held(old, object(replica))));
         }
@@ -206,7 +206,7 @@ class RestoreMachineTest {
     }
 
     @Test
-    void takesAFewAtATimeAndRemembersNoMoreThanItMay() {
+    void limitsConcurrentAndQueuedKeys() {
         for (int i = 0; i < 5; i++) {
             damaged(Key.of("k" + i));
             damaged(Key.of("k" + i));
@@ -220,7 +220,7 @@ class RestoreMachineTest {
     /// been tried.
     @Test
     void eachKeyHasItsTurn() {
-        machine = new RestoreMachine(settings(Safeguards.ALL, 1, 8), new DialogueTable(7).keep());
+        machine = new RestoreMachine(settings(Safeguards.ALL, 1, 8), new DialogueTable(7).openPermanent());
         for (int i = 0; i < 8; i++) {
             damaged(Key.of("k" + i));
         }
@@ -243,7 +243,7 @@ class RestoreMachineTest {
 
     /// Treating the key as absent would be wrong.
     @Test
-    void theOnlyCopyStaysAsItIs() {
+    void leavesOnlyCopyUnchanged() {
         cluster = ClusterState.of(A, TestCluster.map(1, List.of(A)));
         damaged(KEY);
         pass(0);

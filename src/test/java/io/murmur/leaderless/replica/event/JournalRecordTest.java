@@ -199,8 +199,8 @@ class JournalRecordTest {
             RowChange row = new RowChange(0, Key.of("k"), before, after);
             List<Dot> dots = new ArrayList<>(
                     before.siblings().stream().map(sibling -> sibling.dot()).toList());
-            dots.removeAll(row.dotsGone());
-            dots.addAll(row.dotsNew());
+            dots.removeAll(row.removedDots());
+            dots.addAll(row.addedDots());
             assertEquals(
                     after.siblings().stream().map(sibling -> sibling.dot()).toList(),
                     dots.stream().sorted().toList(),
@@ -218,7 +218,7 @@ class JournalRecordTest {
         IndexRow expiring = new IndexRow(0x0102, row.digest(), 300);
         assertEquals("02" + digest + "ac020000000000000102", HexFormat.of().formatHex(expiring.encode()));
         assertEquals(expiring, IndexRow.decode(expiring.encode()));
-        IndexRow sent = new IndexRow(Expiry.NEVER, row.digest(), 300, new Provenance(Provenance.Way.SENT, 0x0102));
+        IndexRow sent = new IndexRow(Expiry.NEVER, row.digest(), 300, new Provenance(Provenance.Source.SENT, 0x0102));
         assertEquals("01" + digest + "ac02" + "018202", HexFormat.of().formatHex(sent.encode()));
         assertEquals(sent, IndexRow.decode(sent.encode()));
         assertArrayEquals(
@@ -231,8 +231,8 @@ class JournalRecordTest {
         for (int seed = 0; seed < 3000; seed++) {
             Random random = new Random(seed);
             StoredObject object = new RandomHistory(seed % 200, 15).anyReached().object();
-            List<Provenance.Way> ways = List.of(Provenance.Way.values());
-            Provenance.Way way = ways.get(seed % ways.size());
+            List<Provenance.Source> ways = List.of(Provenance.Source.values());
+            Provenance.Source way = ways.get(seed % ways.size());
             IndexRow row = IndexRow.of(object, seed % 2 == 0 ? null : new Provenance(way, random.nextInt(1000)));
             byte[] bytes = row.encode();
             assertEquals(row, IndexRow.decode(bytes), "seed " + seed);

@@ -31,8 +31,8 @@ class ChangesTest {
 
     private static ReplicaRequest.Merge whole(Written write) {
         RowChange row = new RowChange(0, KEY, write.before(), write.after());
-        List<Dot> applied = new ArrayList<>(row.dotsNew());
-        applied.addAll(row.dotsGone());
+        List<Dot> applied = new ArrayList<>(row.addedDots());
+        applied.addAll(row.removedDots());
         return new ReplicaRequest.Merge(ROUTING, KEY, write.after(), applied);
     }
 
@@ -48,7 +48,7 @@ class ChangesTest {
                 StoredObject merged =
                         merge.merge(current, Changes.wholeFor(current, change).object());
                 boolean isSame = merged.equals(merge.merge(current, write.after()));
-                boolean isEnough = Changes.isEnough(change, current);
+                boolean isEnough = Changes.isApplicable(change, current);
                 assertTrue(isSame || !isEnough, () -> write + " at " + current);
                 enough += isEnough ? 1 : 0;
                 different += isSame ? 0 : 1;

@@ -115,7 +115,7 @@ final class LossModel {
                 next.add(write(state, i, true));
                 next.add(write(state, i, false));
             }
-            if (bounds.purges() && PurgeRule.mayGo(replica.object(), replica.clock(), 0)) {
+            if (bounds.purges() && PurgeRule.mayPurge(replica.object(), replica.clock(), 0)) {
                 next.add(with(state, new Sent.Voted(i, replica.object(), state.isLost())));
             }
             voidStep(state, i, next);
@@ -210,8 +210,8 @@ final class LossModel {
     private void voidStep(State state, int at, List<State> next) {
         Dot asked = asked();
         Replica replica = state.replicas().get(at);
-        boolean hasEnded = at > 0 || state.isLost() || !safeguards.has(Safeguard.VOID_WHAT_HAS_ENDED);
-        boolean isNowhere = !replica.object().holds(asked) || !safeguards.has(Safeguard.VOID_WHAT_IS_NOWHERE);
+        boolean hasEnded = at > 0 || state.isLost() || !safeguards.has(Safeguard.VOID_NEEDS_ENDED_WRITER);
+        boolean isNowhere = !replica.object().holds(asked) || !safeguards.has(Safeguard.VOID_NEEDS_NO_COPIES);
         if (hasEnded
                 && isNowhere
                 && PurgeRule.hasNone(replica.clock(), asked.actor(), asked.counter(), asked.counter())) {
@@ -234,7 +234,7 @@ final class LossModel {
         if (haveAllVoted
                 && replica.isWhole()
                 && replica.object().equals(vote.object())
-                && PurgeRule.mayGo(replica.object(), replica.clock(), 0)) {
+                && PurgeRule.mayPurge(replica.object(), replica.clock(), 0)) {
             State changed = with(state, vote.by(), new Replica(StoredObject.ABSENT, replica.clock(), true));
             next.add(new State(
                     changed.replicas(),

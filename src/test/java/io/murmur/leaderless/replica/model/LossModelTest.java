@@ -53,7 +53,7 @@ class LossModelTest {
     @Test
     void findsAFlawWithoutEachSafeguard() {
         for (Safeguard off :
-                List.of(Safeguard.VOID_WHAT_HAS_ENDED, Safeguard.VOID_NEEDS_ALL, Safeguard.VOID_WHAT_IS_NOWHERE)) {
+                List.of(Safeguard.VOID_NEEDS_ENDED_WRITER, Safeguard.VOID_NEEDS_ALL, Safeguard.VOID_NEEDS_NO_COPIES)) {
             LossModel.State bad = firstBad(new LossModel.Bounds(1, 1, false), Safeguards.without(off));
             assertNotNull(bad, "nothing was wrong although " + off + " was off");
         }

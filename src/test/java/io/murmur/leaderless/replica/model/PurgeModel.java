@@ -72,7 +72,7 @@ final class PurgeModel {
     PurgeModel(Bounds bounds, Safeguards safeguards) {
         this.bounds = bounds;
         this.needsAll = safeguards.has(Safeguard.PURGE_NEEDS_ALL);
-        this.withoutGaps = safeguards.has(Safeguard.VOUCH_WITHOUT_GAPS);
+        this.withoutGaps = safeguards.has(Safeguard.PURGE_VOTE_WITHOUT_GAPS);
         this.refuses = safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
     }
 
@@ -169,8 +169,8 @@ final class PurgeModel {
 
     private boolean mayGo(Replica replica) {
         return withoutGaps
-                ? PurgeRule.mayGo(replica.object(), replica.clock(), 0)
-                : PurgeRule.isDead(replica.object(), 0);
+                ? PurgeRule.mayPurge(replica.object(), replica.clock(), 0)
+                : PurgeRule.isDeletedOrExpired(replica.object(), 0);
     }
 
     /// Any replica may be told to purge as soon as enough replicas have voted.

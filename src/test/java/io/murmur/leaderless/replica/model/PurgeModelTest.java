@@ -61,7 +61,7 @@ class PurgeModelTest {
     void findsAPurgedValueWithoutEachSafeguard() {
         assertComesBackWithout(SHORT, Safeguard.PURGE_NEEDS_ALL);
         assertComesBackWithout(SHORT, Safeguard.REFUSE_SEEN_BEFORE);
-        assertComesBackWithout(WRITES, Safeguard.VOUCH_WITHOUT_GAPS);
+        assertComesBackWithout(WRITES, Safeguard.PURGE_VOTE_WITHOUT_GAPS);
     }
 
     private void assertComesBackWithout(PurgeModel.Bounds bounds, Safeguard off) {

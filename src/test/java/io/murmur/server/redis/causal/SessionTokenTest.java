@@ -25,8 +25,8 @@ class SessionTokenTest {
 
     private static CausalSession session() {
         CausalSession session = new CausalSession(PARTITIONS);
-        session.note(255, SEEN);
-        session.note(3, SEEN.with(new Dot(new ActorId(new NodeId(9), 2), 1)));
+        session.observe(255, SEEN);
+        session.observe(3, SEEN.with(new Dot(new ActorId(new NodeId(9), 2), 1)));
         return session;
     }
 

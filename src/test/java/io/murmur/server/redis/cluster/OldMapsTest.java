@@ -41,39 +41,39 @@ class OldMapsTest {
 
     /// When one leader has all keys, only a client with an outdated slot map contacts another node.
     @Test
-    void nodeWithoutSlotsCoversThoseThatItHad() {
+    void nodeWithoutSlotsCoversItsFormerSlots() {
         List<List<NodeId>> together = Collections.nCopies(4, AT_B);
         OldMaps maps = opened(shown(together, true));
-        assertEquals(List.of(), maps.toList(connect()).mine());
-        maps.follow(shown(together, false));
-        maps.follow(shown(together, true));
+        assertEquals(List.of(), maps.forListing(connect()).mine());
+        maps.update(shown(together, false));
+        maps.update(shown(together, true));
         MapReader reader = connect();
-        assertEquals(ALL, maps.toList(reader).mine());
-        assertEquals(ALL, maps.toCount(reader).mine());
+        assertEquals(ALL, maps.forListing(reader).mine());
+        assertEquals(ALL, maps.forCounting(reader).mine());
         maps.read(reader, shown(together, true));
-        assertEquals(List.of(), maps.toList(reader).mine());
+        assertEquals(List.of(), maps.forListing(reader).mine());
     }
 
     @Test
     void nodesThatStartTogetherCoverNothingForEachOther() {
         OldMaps maps = opened(shown(SHARED, false));
         MapReader early = connect();
-        maps.follow(shown(SHARED, true));
-        assertEquals(List.of(0, 1), maps.toList(early).mine());
+        maps.update(shown(SHARED, true));
+        assertEquals(List.of(0, 1), maps.forListing(early).mine());
     }
 
     @Test
     void countsEachKeyOnceAgainForAHostThatKeepsReadingTheMap() {
         OldMaps maps = opened(shown(SHARED, true));
         MapReader old = connect();
-        maps.follow(shown(SHARED, false));
-        maps.follow(shown(SHARED, true));
+        maps.update(shown(SHARED, false));
+        maps.update(shown(SHARED, true));
         maps.read(connect(), shown(SHARED, true));
-        assertEquals(ALL, maps.toCount(old).mine());
+        assertEquals(ALL, maps.forCounting(old).mine());
         nanos += TimeUnit.MINUTES.toNanos(1);
         maps.read(connect(), shown(SHARED, true));
-        assertEquals(List.of(0, 1), maps.toCount(old).mine());
-        assertEquals(ALL, maps.toList(old).mine());
+        assertEquals(List.of(0, 1), maps.forCounting(old).mine());
+        assertEquals(ALL, maps.forListing(old).mine());
     }
 
     /// A partition may move to a node that the client has scanned already.
@@ -81,20 +81,20 @@ class OldMapsTest {
     void scansAllKeysForAnHourAfterReplicasHaveMoved() {
         OldMaps maps = opened(shown(SHARED, true));
         MapReader scanning = connect();
-        maps.follow(shown(List.of(AT_A, AT_B, AT_B, AT_B), true));
-        assertEquals(SlotShare.ALL, maps.toList(scanning).share());
-        assertEquals(List.of(0, 1), maps.toList(scanning).mine());
-        assertEquals(List.of(0), maps.toList(connect()).mine());
+        maps.update(shown(List.of(AT_A, AT_B, AT_B, AT_B), true));
+        assertEquals(SlotShare.ALL, maps.forListing(scanning).share());
+        assertEquals(List.of(0, 1), maps.forListing(scanning).mine());
+        assertEquals(List.of(0), maps.forListing(connect()).mine());
         nanos += TimeUnit.HOURS.toNanos(1);
-        assertEquals(List.of(0), maps.toList(scanning).mine());
+        assertEquals(List.of(0), maps.forListing(scanning).mine());
     }
 
     @Test
     void coversTheSlotsOfANodeThatHasJoined() {
         OldMaps maps = opened(shown(Collections.nCopies(4, AT_A), true));
         MapReader old = connect();
-        maps.follow(shown(SHARED, true));
+        maps.update(shown(SHARED, true));
         nanos += TimeUnit.DAYS.toNanos(1);
-        assertEquals(ALL, maps.toList(old).mine());
+        assertEquals(ALL, maps.forListing(old).mine());
     }
 }

@@ -30,7 +30,7 @@ class ElementCursorTest {
             do {
                 ElementPage page = ElementPage.of(names, ElementCursor.parse(cursor), 1 + random.nextInt(50));
                 listed.addAll(page.names());
-                cursor = Long.toString((long) Double.parseDouble(ElementCursor.show(page.next())));
+                cursor = Long.toString((long) Double.parseDouble(ElementCursor.format(page.next())));
             } while (!cursor.equals("0"));
             assertEquals(names.size(), listed.size(), "seed " + seed);
             assertEquals(names, new TreeSet<>(listed), "seed " + seed);
@@ -43,12 +43,12 @@ class ElementCursorTest {
         for (int i = 0; i < 10_000; i++) {
             Value name = Value.of("member" + i);
             String earlier = Long.toUnsignedString(XxHash64.hash(name.bytes(), 0, name.length(), 0));
-            assertEquals(ElementCursor.placeOf(name), ElementCursor.parse(earlier));
+            assertEquals(ElementCursor.positionOf(name), ElementCursor.parse(earlier));
         }
     }
 
     @Test
-    void refusesCursorsThatAreNo64BitNumbers() {
+    void rejectsCursorsThatAreNot64BitNumbers() {
         assertThrows(CommandError.class, () -> ElementCursor.parse("-1"));
         assertThrows(CommandError.class, () -> ElementCursor.parse("99999999999999999999"));
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class ContinuationsTest {
 
     @Test
-    void writesOnceForAllThatAreReady() {
+    void writesOnceForAllReadyContinuations() {
         ArrayDeque<Runnable> loop = new ArrayDeque<>();
         List<String> done = new ArrayList<>();
         Continuations continuations = new Continuations(loop::add, () -> done.add("write"));

@@ -58,7 +58,7 @@ class LargeArgumentsTest {
     }
 
     @Test
-    void waitsForRoomUntilEarlierRequestIsAnswered() {
+    void waitsForMemoryUntilEarlierRequestCompletes() {
         InputBuffer first = announcing(LARGE);
         InputBuffer second = announcing(LARGE);
         InputBuffer third = announcing(LARGE);
@@ -69,7 +69,7 @@ class LargeArgumentsTest {
         assertInstanceOf(Decoded.Complete.class, finish(first, LARGE));
         channel.runPendingTasks();
         assertFalse(third.hasNext(true), "the first is not yet answered");
-        Objects.requireNonNull(first.takeReservation()).leave();
+        Objects.requireNonNull(first.takeReservation()).release();
         channel.runPendingTasks();
         assertEquals(1, advanced.get());
         assertTrue(third.hasNext(true));
@@ -95,12 +95,12 @@ class LargeArgumentsTest {
         channel.runScheduledPendingTasks();
         assertEquals(1, advanced.get());
         var refused = assertInstanceOf(Decoded.Skipped.class, finish(second, LARGE));
-        assertEquals("OVERLOADED", refused.refusal().code());
+        assertEquals("OVERLOADED", refused.error().code());
         assertInstanceOf(Decoded.Complete.class, finish(first, LARGE * 9));
     }
 
     @Test
-    void slowSenderLosesRoomOnlyWhenOthersWait() {
+    void slowSenderLosesReservationOnlyWhenOthersWait() {
         InputBuffer slow = announcing(LARGE * 2);
         send(slow, "x".repeat(LARGE));
         assertInstanceOf(Decoded.Incomplete.class, slow.next());
@@ -110,7 +110,7 @@ class LargeArgumentsTest {
         pass(1_000);
         assertInstanceOf(Decoded.Complete.class, finish(other, LARGE));
         var refused = assertInstanceOf(Decoded.Skipped.class, finish(slow, LARGE));
-        assertEquals("OVERLOADED", refused.refusal().code());
+        assertEquals("OVERLOADED", refused.error().code());
     }
 
     private void pass(long millis) {
@@ -120,7 +120,7 @@ class LargeArgumentsTest {
     }
 
     @Test
-    void closedConnectionsFreeTheirRoom() {
+    void closedConnectionsReleaseTheirReservations() {
         InputBuffer first = announcing(LARGE * 2);
         InputBuffer second = announcing(LARGE);
         InputBuffer third = announcing(LARGE * 2);
@@ -132,7 +132,7 @@ class LargeArgumentsTest {
 
     /// Two requests that each hold a large argument and announce another one must not wait for each other.
     @Test
-    void requestWithRoomGetsMoreRoom() {
+    void requestWithReservationCanExtendIt() {
         InputBuffer[] both = {
             new InputBuffer(LIMITS, () -> false, large, new ConnectionLoop(channel), () -> {}), announcing(LARGE)
         };
@@ -145,7 +145,7 @@ class LargeArgumentsTest {
 
     /// Small requests that follow a large request do not keep its memory reserved.
     @Test
-    void freesRoomWhenLargeRequestIsAnswered() {
+    void releasesReservationWhenLargeRequestCompletes() {
         InputBuffer busy = announcing(LARGE * 2);
         assertInstanceOf(Decoded.Complete.class, finish(busy, LARGE * 2));
         var place = Objects.requireNonNull(busy.takeReservation());
@@ -153,7 +153,7 @@ class LargeArgumentsTest {
         assertInstanceOf(Decoded.Incomplete.class, busy.next());
         InputBuffer other = announcing(LARGE);
         pass(STALL_MILLIS / 10);
-        place.leave();
+        place.release();
         pass(0);
         assertInstanceOf(Decoded.Complete.class, finish(other, LARGE));
         send(busy, "NG\r\n");
@@ -162,12 +162,12 @@ class LargeArgumentsTest {
     }
 
     @Test
-    void refusesWhileSomeMemberTakesNoLargeValues() {
+    void rejectsLargeValuesUntilAllMembersSupportThem() {
         areTaken = false;
         var refused = assertInstanceOf(Decoded.Skipped.class, finish(announcing(LARGE), LARGE));
         assertEquals(
                 "an argument of 1048577 bytes is too large, at most 1048576 are allowed",
-                refused.refusal().sentence());
+                refused.error().message());
     }
 
     @Test

@@ -23,7 +23,7 @@ final class MemoryBudgetTest {
     }
 
     @Test
-    void closesConnectionThatHoldsMost() {
+    void closesConnectionThatHoldsMostMemory() {
         MemoryBudget.Share modest = share("modest", 10 * KIB);
         share("greedy", 60 * KIB);
         share("other", 25 * KIB);
@@ -33,14 +33,14 @@ final class MemoryBudgetTest {
     }
 
     @Test
-    void closesLargestConnectionToMakeRoomForAnswer() {
+    void closesLargestConnectionToFreeMemoryForReply() {
         share("greedy", 95 * KIB);
         assertTrue(share("modest", 0).admits(10 * KIB));
         assertEquals(List.of("greedy"), ended);
     }
 
     @Test
-    void refusesLargeAnswersWhenAllHoldAlike() {
+    void rejectsLargeRepliesWhenConnectionsHoldEqualMemory() {
         share("one", 48 * KIB);
         MemoryBudget.Share other = share("other", 48 * KIB);
         assertFalse(other.admits(10 * KIB));
@@ -50,7 +50,7 @@ final class MemoryBudgetTest {
 
     @Test
     void reusesReleasedMemory() {
-        share("one", 95 * KIB).giveBack();
+        share("one", 95 * KIB).release();
         assertTrue(share("other", 0).admits(90 * KIB));
         assertEquals(List.of(), ended);
     }

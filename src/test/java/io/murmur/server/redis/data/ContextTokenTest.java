@@ -60,7 +60,7 @@ class ContextTokenTest {
     }
 
     @Test
-    void operationIdsRiseEvenIfTheClockGoesBack() {
+    void operationIdsIncreaseEvenIfClockGoesBack() {
         AtomicLong millis = new AtomicLong(1_000_000);
         OperationIds ids = new OperationIds(5, () -> Instant.ofEpochMilli(millis.get()));
         long last = 0;

@@ -69,7 +69,7 @@ class ExpiryOptionsTest {
     });
 
     private long at(String number, ExpiryOptions.Unit unit) {
-        return expiryOptions.at(Request.of("EXPIRE", "k", number), 2, unit);
+        return expiryOptions.parse(Request.of("EXPIRE", "k", number), 2, unit);
     }
 
     @Test

@@ -28,7 +28,7 @@ class FootprintTest {
         Key key = Key.of("some key");
         for (int values = 0; values < 4; values++) {
             StoredObject object = object(values);
-            Provenance arrival = new Provenance(Provenance.Way.SENT, NOW);
+            Provenance arrival = new Provenance(Provenance.Source.SENT, NOW);
             long rows = Keys.object(7, key).length;
             rows += object.encoded().length;
             rows += Keys.object(7, key).length + IndexRow.of(object, arrival).encode().length;

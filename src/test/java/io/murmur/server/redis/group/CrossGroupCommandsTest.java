@@ -57,7 +57,7 @@ final class CrossGroupCommandsTest {
     }
 
     @Test
-    void namesAKeyThatAScriptHasNotDeclared() throws IOException {
+    void errorNamesUndeclaredScriptKey() throws IOException {
         String script = "return redis.call('get', ARGV[1])";
         assertReplyHas("-CROSSSLOT the key 'bank:{b}' of database 0 was not declared", "EVAL", script, "1", ONE, OTHER);
         assertReplyHas("'bank:{a}x' of database 0 was not declared", "EVAL", script, "2", ONE, OTHER, ONE + "x");
@@ -103,7 +103,7 @@ final class CrossGroupCommandsTest {
     }
 
     @Test
-    void saysThatAScriptCannotSelect() throws IOException {
+    void reportsThatScriptCannotSelect() throws IOException {
         String script = "redis.call('select', 1) return redis.call('get', KEYS[1])";
         assertReplyHas(
                 "of database 1 was not declared; in the namespace bank a script must get its keys in KEYS, and cannot"
@@ -116,13 +116,13 @@ final class CrossGroupCommandsTest {
     }
 
     @Test
-    void saysThatSortCannotReadOtherSlots() throws IOException {
+    void reportsThatSortCannotReadOtherSlots() throws IOException {
         client.ask("RPUSH", ONE, "1");
         assertReplyHas("SORT cannot read such keys with BY or GET", "SORT", ONE, "GET", OTHER + "*");
     }
 
     @Test
-    void namesBothNamespaces() throws IOException {
+    void errorNamesBothNamespaces() throws IOException {
         String reason = "must be in one namespace; not executed. They are in the namespaces bank (protocol = raft) and"
                 + " raft (protocol = raft).";
         assertReplyHas(reason, "MGET", ONE, "raft:a");
@@ -135,7 +135,7 @@ final class CrossGroupCommandsTest {
     }
 
     @Test
-    void namesACommandThatIsNotServed() throws IOException {
+    void errorNamesUnsupportedCommand() throws IOException {
         client.ask("MULTI");
         client.ask("GET", ONE);
         client.ask("FCALL", "f", "1", OTHER);
@@ -144,7 +144,7 @@ final class CrossGroupCommandsTest {
 
     /// The limit is a third of this server's limit for a command in one group.
     @Test
-    void namesTheLimitOfTransactionsThatAStringExceeds() throws IOException {
+    void errorNamesTransactionLimitWhenStringIsTooLarge() throws IOException {
         String reason =
                 "-TOOLARGE a command or transaction whose keys are in several slots may change, or hold in memory,"
                         + " at most 349525 bytes";

@@ -72,7 +72,7 @@ final class ExpiringFieldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft:h", "paxos:h"})
-    void removesFieldsThatNoCommandReads(String key) throws IOException {
+    void removesExpiredFieldsWithoutARead(String key) throws IOException {
         try (RawClient subscriber = subscribe(key)) {
             ask("HSET " + key + " a 1 b 2");
             assertEquals("[1]", ask("HPEXPIRE " + key + " 200 FIELDS 1 a"));
@@ -98,7 +98,7 @@ final class ExpiringFieldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft:h", "paxos:h"})
-    void keepsExpiryTimesOverARestart(String key) throws IOException {
+    void keepsExpiryTimesAcrossRestart(String key) throws IOException {
         ask("HSETEX " + key + " PXAT " + FAR + " FIELDS 1 late 1");
         ask("HSETEX " + key + " PX 300 FIELDS 1 soon 1");
         close();
@@ -125,7 +125,7 @@ final class ExpiringFieldsTest {
     }
 
     @Test
-    void carriesExpiryTimesToAnotherGroup() throws IOException {
+    void keepsExpiryTimesWhenRenamedToAnotherGroup() throws IOException {
         String fields = IntStream.range(0, 300).mapToObj(i -> " f" + i + " v").collect(Collectors.joining());
         ask("HSETEX bank:{a} PXAT " + FAR + " FIELDS 300" + fields);
         assertEquals("OK", ask("RENAME bank:{a} bank:{b}"));

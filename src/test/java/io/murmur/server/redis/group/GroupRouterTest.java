@@ -41,7 +41,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void letsOneClientWin() throws IOException {
+    void onlyOneConditionalSetSucceeds() throws IOException {
         assertEquals("OK", client.ask("SET", "raft:door", "mine", "NX"));
         assertEquals("nil", other.ask("SET", "raft:door", "yours", "NX"));
         assertEquals("\"mine\"", other.ask("GET", "raft:door"));
@@ -51,7 +51,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void repeatsNothingUnderOneId() throws IOException {
+    void executesEachOperationIdOnce() throws IOException {
         assertEquals("5", client.ask("KV.ONCE", "id 1", "INCRBY", "raft:paid", "5"));
         assertEquals("5", other.ask("KV.ONCE", "id 1", "incrby", "raft:paid", "5"));
         assertEquals("10", other.ask("KV.ONCE", "id 2", "INCRBY", "raft:paid", "5"));
@@ -68,7 +68,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void carriesOutTransactionUnlessWatchedKeyChanged() throws IOException {
+    void executesTransactionUnlessWatchedKeyChanged() throws IOException {
         client.ask("SET", "raft:a", "10");
         client.ask("WATCH", "raft:a", "raft:b");
         assertEquals("[OK, QUEUED, QUEUED, QUEUED, [9, PONG, 1]]", transact("DECR raft:a", "PING", "INCR raft:b"));
@@ -100,7 +100,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void answersAboutTheServerBetweenTheRepliesOfTheLeader() throws IOException {
+    void mergesLocalRepliesWithLeaderRepliesInTransaction() throws IOException {
         String replies = transact("INCR raft:a", "INFO keyspace", "CLIENT LIST TYPE x", "INCR raft:a", "XINFO HELP");
 
         assertTrue(
@@ -111,7 +111,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void namesTheConnectionOnlyIfItsTransactionIsExecuted() throws IOException {
+    void setsClientNameOnlyIfTransactionIsExecuted() throws IOException {
         client.ask("WATCH", "raft:a");
         other.ask("SET", "raft:a", "1");
         assertEquals("[OK, QUEUED, nil]", transact("CLIENT SETNAME early"));
@@ -124,7 +124,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void limitsWhatOneTransactionIsToldAboutTheServer() throws IOException {
+    void limitsSizeOfLocalRepliesInTransaction() throws IOException {
         String replies = transact(Collections.nCopies(400, "COMMAND").toArray(String[]::new));
 
         assertTrue(replies.endsWith("this command was not executed]]"));
@@ -166,7 +166,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void explainsSubcommandsWithoutAdviceForOtherNamespaces() throws IOException {
+    void helpOmitsAdviceForOtherNamespaces() throws IOException {
         String help = client.ask("XGROUP", "HELP");
 
         assertTrue(help.contains("Adds a group. Needs protocol = raft or paxos.\""), help);
@@ -199,7 +199,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void keepsScriptsAndMovedKeysOutOfDatabasesThatAreOff() throws IOException {
+    void scriptsAndMoveCannotUseDisabledDatabases() throws IOException {
         String script = "redis.call('select', ARGV[1]); return redis.call('set', KEYS[1], ARGV[1])";
         server.databases(false);
         String refusal = client.ask("SELECT", "1");
@@ -223,7 +223,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void selectsDatabaseInTransactionThatIsCarriedOut() throws IOException {
+    void selectInTransactionAppliesOnlyIfExecuted() throws IOException {
         client.send("MULTI\r\nSET raft:a 0\r\nSELECT 1\r\nSET raft:a 1\r\nEXEC\r\nGET raft:a\r\n");
         for (String expected : List.of("OK", "QUEUED", "QUEUED", "QUEUED", "[OK, OK, OK]", "\"1\"")) {
             assertEquals(expected, client.read());
@@ -238,7 +238,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void listsKeysInScriptsAndTransactionsOnlyIfAllThatMatchAreThere() throws IOException {
+    void allowsKeysInScriptOrTransactionOnlyIfPatternStaysInGroup() throws IOException {
         client.ask("SET", "raft:a", "1");
         client.ask("SET", "spread:{x}:a", "1");
         assertEquals("[OK, QUEUED, [[\"raft:a\"]]]", transact("KEYS raft:*"));
@@ -302,7 +302,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void namesTheWayOutOfOtherNamespaces() throws IOException {
+    void errorsExplainWhichNamespaceIsNeeded() throws IOException {
         String refused = client.ask("SETNX", "plain", "1");
         assertTrue(refused.startsWith("-NOTSUPPORTED SETNX needs keys of a namespace with protocol = raft"), refused);
         assertTrue(client.ask("MGET", "raft:a", "plain").startsWith("-CROSSSLOT some of the keys"));
@@ -399,14 +399,14 @@ final class GroupRouterTest {
     }
 
     @Test
-    void tellsWhereTimeWent() throws IOException {
+    void reportsLatencyBreakdown() throws IOException {
         String delays = client.ask("KV.DELAYS", "SET", "raft:a", "1");
         assertTrue(delays.contains("\"reply\", OK") && delays.contains("\"majority\""), delays);
     }
 
     /// Redis does the same. The client may have read the value in between and may rely on it.
     @Test
-    void noticesThatWatchedKeyCameAndWent() throws IOException {
+    void abortsIfWatchedKeyWasCreatedAndDeleted() throws IOException {
         client.ask("WATCH", "raft:a");
         other.ask("SET", "raft:a", "1");
         assertEquals("\"1\"", client.ask("GET", "raft:a"));
@@ -418,7 +418,7 @@ final class GroupRouterTest {
 
     /// No command may crash a node, because each new leader would then crash too.
     @Test
-    void answersWhateverPlaceIsAskedFor() throws IOException {
+    void rejectsHugeBitOffsetAndKeepsServing() throws IOException {
         String far = Long.toString(Long.MAX_VALUE);
         String refused = client.ask("BITFIELD_RO", "raft:a", "GET", "u8", far);
         assertTrue(refused.startsWith("-ERR bit offset is not an integer"), refused);
@@ -427,7 +427,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void refusesAnswerThatFitsNoMessage() throws IOException {
+    void rejectsReplyLargerThanMessageLimit() throws IOException {
         String value = "v".repeat(400_000);
         for (int i = 0; i < 4; i++) {
             assertEquals("OK", client.ask("SET", "raft:" + i, value));
@@ -438,7 +438,7 @@ final class GroupRouterTest {
 
     /// The replies to the reads need not be written to the log with the write that follows them.
     @Test
-    void writesBehindManyLargeReads() throws IOException {
+    void executesWriteAfterManyLargeReads() throws IOException {
         assertEquals("OK", client.ask("SET", "raft:a", "v".repeat(400_000)));
         client.send("GET raft:a\r\n".repeat(20) + "INCR raft:n\r\n");
         for (int i = 0; i < 20; i++) {
@@ -448,7 +448,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void refusesTransactionThatReliesOnOtherNamespace() throws IOException {
+    void rejectsTransactionThatWatchesOtherNamespace() throws IOException {
         assertEquals("OK", client.ask("WATCH", "plain"));
         String refused = transact("SET raft:a 1");
         assertTrue(refused.contains("-EXECABORT") && refused.contains("a watched key"), refused);
@@ -510,7 +510,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void keepsScriptsToWhatTheirUserMayDo() throws IOException {
+    void restrictsScriptsToUserPermissions() throws IOException {
         assertEquals("OK", other.ask("ACL", "SETUSER", "ann", "on", "nopass", "+@all", "~raft:ann*"));
         client.ask("AUTH", "ann", "any");
         String script = "return redis.call('INCR', ARGV[1])";
@@ -523,7 +523,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void publishesWhatIsCommitted() throws IOException {
+    void publishesMessagesOfCommittedCommands() throws IOException {
         client.ask("CONFIG", "SET", "notify-keyspace-events", "Ex");
         other.ask("PSUBSCRIBE", "*");
         assertEquals("[OK, QUEUED, QUEUED, [OK, 1]]", transact("SET raft:a 1 PX 1", "PUBLISH news done"));
@@ -544,7 +544,7 @@ final class GroupRouterTest {
 
     /// Clients send `INFO` when they connect, so it must not read all keys.
     @Test
-    void estimatesManyKeysForInfo() throws IOException {
+    void infoEstimatesLargeKeyCount() throws IOException {
         client.ask("EVAL", "for i = 1, 10000 do redis.call('SET', 'raft:' .. i, '') end", "0");
         assertEquals("10000", client.ask("DBSIZE"));
         long shown = Long.parseLong(client.ask("INFO", "keyspace").replaceAll("(?s).*keys=([0-9]+).*", "$1"));
@@ -552,7 +552,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void waitsForWhatIsAddedToAStreamFromNowOn() throws IOException {
+    void blockingStreamReadWaitsForNewEntries() throws IOException {
         other.ask("XGROUP", "CREATE", "raft:log", "workers", "$", "MKSTREAM");
         other.ask("XADD", "raft:log", "1-1", "f", "old");
         client.send("XREAD BLOCK 0 STREAMS raft:log $\r\n");
@@ -565,7 +565,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void refusesWhatWouldFillTheMemoryOfTheLeader() throws IOException {
+    void rejectsCommandsThatWouldExhaustLeaderMemory() throws IOException {
         client.ask("SADD", "raft:s", "m".repeat(400_000));
         assertTrue(client.ask("SINTERCARD", "4", "raft:s", "raft:s", "raft:s", "raft:none")
                 .startsWith("-TOOLARGE"));
@@ -579,7 +579,7 @@ final class GroupRouterTest {
     }
 
     @Test
-    void tellsAnEmptyTransactionThatAWatchedKeyChanged() throws IOException {
+    void abortsEmptyTransactionIfWatchedKeyChanged() throws IOException {
         client.ask("WATCH", "raft:a");
         assertEquals("[OK, []]", transact());
         client.ask("WATCH", "raft:a");

@@ -68,7 +68,7 @@ class GuardedFlushTest {
     }
 
     @Test
-    void looksAtTheFlushedDatabasesOnly() throws IOException {
+    void checksOnlyTheFlushedDatabases() throws IOException {
         pipeline("SELECT 3", "SET active:k 1", "SELECT 0");
         assertTrue(pipeline("MULTI", "FLUSHALL", "EXEC").getLast().contains("cannot flush database 3"));
         String two = "redis.call('flushdb'); redis.call('select', ARGV[1]); return redis.call('flushdb')";
@@ -88,7 +88,7 @@ class GuardedFlushTest {
 
     /// The client's node sees only the digest of the script, so it cannot know that the script flushes.
     @Test
-    void neverFlushesBehindALaterCommand() throws IOException {
+    void neverFlushesAfterALaterCommand() throws IOException {
         String digest = client.ask("SCRIPT", "LOAD", FLUSH).replace("\"", "");
         String reply = pipeline("EVALSHA " + digest + " 0", "SET later 1").getFirst();
         assertEquals(reply.equals("OK") ? "0" : "1", client.ask("EXISTS", "own"), reply);
@@ -98,7 +98,7 @@ class GuardedFlushTest {
     }
 
     @Test
-    void takesNoPermitFromClients() throws IOException {
+    void rejectsFlushPermitFromClients() throws IOException {
         assertTrue(client.ask(FlushPermit.COMMAND, "1").startsWith("-ERR unknown command"));
         assertTrue(client.ask("EVAL", "return redis.call(ARGV[1], 1)", "0", FlushPermit.COMMAND)
                 .startsWith("-"));

@@ -71,7 +71,7 @@ final class KeyRoutingTest {
     }
 
     @Test
-    void refusesWhatOneRegisterCannotDo() throws IOException {
+    void rejectsAtomicCommandsOnSeveralPaxosKeys() throws IOException {
         for (String line : List.of(
                 "MSET p:{a}1 1 p:{a}2 2",
                 "RENAME p:a p:b",

@@ -87,7 +87,7 @@ final class OnceCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft:", "spread:", "three:", "p:"})
-    void executesEachNumberOnce(String keys) throws IOException {
+    void executesEachSequenceNumberOnce(String keys) throws IOException {
         prefix = keys;
         assertOnce("5", "KV.ONCE id SEQ 1 INCRBY @n 5");
         assertOnce("10", "KV.ONCE id SEQ 9 INCRBY @n 5");
@@ -165,7 +165,7 @@ final class OnceCommandsTest {
     }
 
     @Test
-    void refusesBeforeAnythingHappens() throws IOException {
+    void rejectsUnsupportedCommandsWithoutEffect() throws IOException {
         for (String command : List.of(
                 "SET plain v",
                 "BLPOP @list 0",
@@ -187,7 +187,7 @@ final class OnceCommandsTest {
     }
 
     @Test
-    void waitsUntilAllMembersAreUpgraded() throws IOException {
+    void rejectsSequenceNumbersUntilAllMembersAreUpgraded() throws IOException {
         server.hasSequencedOnce(false);
         assertStarts("-NOTSUPPORTED not all members", "KV.ONCE id SEQ 1 INCR @n");
         assertTrue(transfer(client, "id EXEC").startsWith("-NOTSUPPORTED not all members"));
@@ -229,7 +229,7 @@ final class OnceCommandsTest {
     /// The watched keys are in additional groups, which a retry does not know about.
     @ParameterizedTest
     @ValueSource(strings = {"raft:", "two:", "three:"})
-    void settlesATransactionWithWatchedKeys(String keys) throws IOException {
+    void resolvesTransactionWithWatchedKeys(String keys) throws IOException {
         prefix = keys;
         String watch = "WATCH @{a} @{c} @{d} @{e} @{f} @{g} @{h}";
         assertReply("OK", watch);

@@ -65,7 +65,7 @@ final class PaxosCommandsTest {
     }
 
     @Test
-    void expiresKeysWithoutAReadAndPublishesThat() throws IOException {
+    void expiresUnreadKeysAndPublishesEvent() throws IOException {
         try (RawClient subscriber = server.connect()) {
             subscriber.ask("CONFIG", "SET", "notify-keyspace-events", "Ex");
             subscriber.ask("SUBSCRIBE", "__keyevent@0__:expired");

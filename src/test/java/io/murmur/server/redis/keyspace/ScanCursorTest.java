@@ -74,7 +74,7 @@ class ScanCursorTest {
     /// The previous release reads the cursor of a [SlotShare] as 14 bits of slot and 50 bits of hash. During a
     /// rolling upgrade, the position that it reads must not be later than the real position.
     @Test
-    void isNotBehindForEarlierVersions() {
+    void earlierVersionsDoNotSkipKeysWithNewCursor() {
         Random random = new Random(4);
         for (int i = 0; i < TRIES; i++) {
             SlotShare share = SHARES.get(1 + i % (SHARES.size() - 1));
@@ -97,7 +97,7 @@ class ScanCursorTest {
     }
 
     @Test
-    void refusesCursorsThatAreNo64BitNumbers() {
+    void rejectsCursorsThatAreNot64BitNumbers() {
         for (String text : new String[] {"-1", "99999999999999999999", "", "x"}) {
             assertThrows(CommandError.class, () -> ScanCursor.parse(text));
         }

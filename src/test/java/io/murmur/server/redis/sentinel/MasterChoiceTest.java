@@ -27,7 +27,7 @@ final class MasterChoiceTest {
     }
 
     private void look(long millis, Topology.Member... members) {
-        choice.look(List.of(members), false, millis);
+        choice.update(List.of(members), false, millis);
     }
 
     @Test
@@ -50,7 +50,7 @@ final class MasterChoiceTest {
     }
 
     @Test
-    void followsANewLeaderOnlyAfterItHasLedWithoutABreak() {
+    void switchesToNewLeaderOnlyAfterItIsStable() {
         look(0, B, C);
         look(1_000, A, B, C);
         look(9_000, B, A, C);
@@ -75,7 +75,7 @@ final class MasterChoiceTest {
     }
 
     @Test
-    void announcesNothingWhileItIsBeingCutOff() {
+    void announcesNothingWhileBecomingIsolated() {
         look(0, A, B, C);
         look(1_000, B, C);
         assertNull(choice.takeSwitch(1_250));
@@ -89,14 +89,14 @@ final class MasterChoiceTest {
     }
 
     @Test
-    void disconnectsClientsRepeatedlyWhileItStaysCutOff() {
-        choice.look(List.of(), true, 0);
-        choice.look(List.of(A), false, 500);
+    void disconnectsClientsRepeatedlyWhileIsolated() {
+        choice.update(List.of(), true, 0);
+        choice.update(List.of(A), false, 500);
         assertFalse(choice.takeDisconnect(LATER));
 
         long first = LATER + MasterChoice.DISCONNECT_AFTER_MILLIS;
-        choice.look(List.of(), true, LATER);
-        choice.look(List.of(), true, first - 1);
+        choice.update(List.of(), true, LATER);
+        choice.update(List.of(), true, first - 1);
         assertFalse(choice.takeDisconnect(first - 1));
         assertTrue(choice.takeDisconnect(first));
         assertFalse(choice.takeDisconnect(first + MasterChoice.DISCONNECT_EVERY_MILLIS - 1));

@@ -92,7 +92,7 @@ final class SentinelTest {
     }
 
     @Test
-    void refusesCommandsOfOperatorsAndTheClusterPort() throws IOException {
+    void rejectsAdminSubcommandsAndUseOnClusterPort() throws IOException {
         assertTrue(ask(0, "SENTINEL FAILOVER mymaster").matches("-NOTSUPPORTED .*bin/murmur status.*"));
         assertTrue(ask(0, "SENTINEL MASTER").startsWith("-ERR wrong number of arguments"));
         try (RawClient client = fixture.connect()) {
@@ -102,7 +102,7 @@ final class SentinelTest {
     }
 
     @Test
-    void aNodeThatIsCutOffSendsClientsToTheOthers() throws IOException {
+    void isolatedNodeDirectsClientsToOtherNodes() throws IOException {
         fixture.isolate(0);
 
         assertEquals(address(1), ask(0, "SENTINEL get-master-addr-by-name mymaster"));
@@ -150,7 +150,7 @@ final class SentinelTest {
 
     /// Lettuce queries only the first sentinel that accepts its connection, and only when it connects.
     @Test
-    void lettuceLeavesAMasterThatIsCutOff() {
+    void lettuceLeavesIsolatedMaster() {
         RedisURI sentinels = RedisURI.Builder.sentinel(HOST, port(0), "mymaster")
                 .withSentinel(HOST, port(1))
                 .build();
@@ -194,7 +194,7 @@ final class SentinelTest {
     }
 
     @Test
-    void needsALoginAndCountsOnlyMastersAsDangerous() throws IOException {
+    void requiresLoginAndTreatsOnlyMastersSubcommandAsDangerous() throws IOException {
         assertEquals("OK", ask(0, "ACL SETUSER app on >secret +@all -@dangerous"));
         assertEquals("OK", ask(0, "ACL SETUSER default off"));
         try (RawClient client = new RawClient(port(0))) {

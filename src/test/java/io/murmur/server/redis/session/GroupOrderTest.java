@@ -22,13 +22,13 @@ final class GroupOrderTest {
     }
 
     @Test
-    void sendsAllCommandsAtOnceToAGroupThatKeepsTheirOrder() {
+    void sendsAllCommandsAtOnceToOrderedGroup() {
         submit(true, "write 1", "read", "write 2");
         assertEquals(List.of("write 1", "read", "write 2"), started);
     }
 
     @Test
-    void overlapsOnlyReadsInAGroupThatKeepsNoOrder() {
+    void overlapsOnlyReadsInUnorderedGroup() {
         submit(false, "write 1", "write 2", "read 1", "read 2", "write 3");
         List<Integer> counts = new ArrayList<>(List.of(started.size()));
         for (int i = 0; i < 4; i++) {

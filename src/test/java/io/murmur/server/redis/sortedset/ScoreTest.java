@@ -87,17 +87,17 @@ class ScoreTest {
     }
 
     @Test
-    void refusesAStoredValueThatIsNoScore() {
+    void rejectsStoredValueThatIsNotAScore() {
         assertThrows(MalformedBytes.class, () -> Score.of(member(Value.of("short"))));
     }
 
     @Test
     void ordersByScoreThenByMember() {
-        List<Ranked> ordered = List.of(
-                new Ranked(Value.of("z"), Double.NEGATIVE_INFINITY),
-                new Ranked(Value.of("a"), 0),
-                new Ranked(Value.of("b"), 0),
-                new Ranked(Value.of("A"), 0.5));
+        List<ScoredMember> ordered = List.of(
+                new ScoredMember(Value.of("z"), Double.NEGATIVE_INFINITY),
+                new ScoredMember(Value.of("a"), 0),
+                new ScoredMember(Value.of("b"), 0),
+                new ScoredMember(Value.of("A"), 0.5));
         assertEquals(ordered, ordered.reversed().stream().sorted().toList());
     }
 }

@@ -10,7 +10,7 @@ final class CountersTest {
     @Test
     void overstatesPercentilesByASixteenthAtMost() {
         for (long nanos = 0; nanos < 1L << 40; nanos += 1 + nanos / 7) {
-            Durations durations = new Durations();
+            DurationHistogram durations = new DurationHistogram();
             durations.record(nanos);
             long shown = durations.percentileNanos(0.5);
             assertTrue(shown >= nanos && shown <= nanos + nanos / 16, nanos + " is shown as " + shown);
@@ -19,7 +19,7 @@ final class CountersTest {
 
     @Test
     void findsRareSlowCall() {
-        Durations durations = new Durations();
+        DurationHistogram durations = new DurationHistogram();
         for (int i = 0; i < 99; i++) {
             durations.record(10);
         }
@@ -30,7 +30,7 @@ final class CountersTest {
     }
 
     @Test
-    void limitsErrorCodesThatScriptsInvent() {
+    void limitsNumberOfCustomErrorCodes() {
         ErrorStatistics errors = new ErrorStatistics();
         errors.count("ERR");
         errors.count("a:b\r\n# Server");

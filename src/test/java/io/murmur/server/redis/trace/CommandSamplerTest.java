@@ -63,7 +63,7 @@ final class CommandSamplerTest {
     }
 
     @Test
-    void samplesOnlyWhileSomebodyReads() {
+    void samplesOnlyWhileSamplesAreBeingRead() {
         assertFalse(finish(SECOND, 1, "GET", "a"));
         assertEquals(Activity.NONE, sampler.read(2 * SECOND));
         assertTrue(finish(3 * SECOND, 1, "GET", "a"));
@@ -97,7 +97,7 @@ final class CommandSamplerTest {
     }
 
     @Test
-    void doesNotTakeLongKeysWithTheSameBeginningForOne() {
+    void distinguishesLongKeysWithSamePrefix() {
         sampler.read(0);
         finish(SECOND, 1, "WATCH", "carts:" + "x".repeat(1_000) + 1);
         finish(SECOND, 1, "GET", "carts:" + "x".repeat(1_000) + 2);

@@ -47,7 +47,7 @@ final class KeyRightsTest {
         """.split(",\\s", -1));
 
     @Test
-    void everyCommandNeedsTheRightsThatItNeedsInRedis(@TempDir Path directory) throws IOException {
+    void everyCommandNeedsSamePermissionsAsInRedis(@TempDir Path directory) throws IOException {
         try (RealRedis real = new RealRedis(directory);
                 RaftServer server = new RaftServer(directory.resolve("node"));
                 RawClient redis = new RawClient(real.port());
@@ -66,7 +66,7 @@ final class KeyRightsTest {
 
     private static void compare(CommandFacts facts, RawClient redis, RawClient murmur, List<String> differences)
             throws IOException {
-        boolean isKnown = ask(redis, "COMMAND INFO " + facts.shownName()).contains(facts.shownName());
+        boolean isKnown = ask(redis, "COMMAND INFO " + facts.displayName()).contains(facts.displayName());
         if (!isKnown && !facts.keys().hasAny()) {
             return;
         }

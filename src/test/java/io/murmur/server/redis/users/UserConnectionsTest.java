@@ -52,7 +52,7 @@ class UserConnectionsTest {
     }
 
     @Test
-    void changesReachOpenConnectionsAtOnce() throws IOException {
+    void aclChangesApplyToOpenConnectionsImmediately() throws IOException {
         try (RawClient ann = ann()) {
             assertEquals("OK", ann.ask("SET", "app:1", "one"));
             root.ask("ACL", "SETUSER", "ann", "-set");
@@ -68,7 +68,7 @@ class UserConnectionsTest {
     }
 
     @Test
-    void answersTheUserWhoDeletesHimself() throws IOException {
+    void repliesBeforeClosingWhenUserDeletesItself() throws IOException {
         root.ask("ACL", "SETUSER", "ann", "+acl|deluser");
         try (RawClient ann = ann()) {
             assertEquals("1", ann.ask("ACL", "DELUSER", "ann"));
@@ -77,7 +77,7 @@ class UserConnectionsTest {
     }
 
     @Test
-    void asksForThePasswordOfTheDefaultUser() throws IOException {
+    void requiresPasswordOfDefaultUser() throws IOException {
         root.ask("ACL", "SETUSER", "default", ">root");
         assertEquals("PONG", root.ask("PING"), "who is in stays in, as in Redis");
         try (RawClient client = fixture.connect()) {
@@ -99,7 +99,7 @@ class UserConnectionsTest {
     /// A client that has not logged in must not be able to use up memory. The limit does not apply to requests that
     /// follow a correct password.
     @Test
-    void takesNoLargeRequestsBeforeTheLogin() throws IOException {
+    void rejectsLargeRequestsBeforeLogin() throws IOException {
         root.ask("ACL", "SETUSER", "default", ">root");
         List<String> large = List.of("SET", "app:1", "x".repeat(20_000));
         List<String> many = List.of("DEL", "app:1", "2", "3", "4", "5", "6", "7", "8", "9", "10");
@@ -121,7 +121,7 @@ class UserConnectionsTest {
 
     /// The commands that a client sends after its password must never be executed as another user.
     @Test
-    void carriesOutWhatFollowsAPasswordAsThatUser() throws IOException {
+    void executesCommandsAfterAuthAsThatUser() throws IOException {
         try (RawClient client = fixture.connect()) {
             client.send(RawClient.command(List.of("SET", "other", "x"))
                     + RawClient.command(List.of("AUTH", "ann", "secret"))
@@ -152,7 +152,7 @@ class UserConnectionsTest {
                 "HELLO 9 AUTH ann secret",
                 "HELLO 3 PASS ann secret"
             })
-    void malformedGreetingsLogNobodyIn(String greeting) throws IOException {
+    void malformedHandshakeDoesNotLogIn(String greeting) throws IOException {
         root.ask("ACL", "SETUSER", "default", ">root");
         try (RawClient client = fixture.connect()) {
             String reply = client.ask(greeting.split(" "));
@@ -174,7 +174,7 @@ class UserConnectionsTest {
     }
 
     @Test
-    void refusesRulesThatAreNoText() throws IOException {
+    void rejectsRulesThatAreNotUtf8() throws IOException {
         String raw = "*4\r\n$3\r\nACL\r\n$7\r\nSETUSER\r\n$3\r\nbob\r\n$2\r\n>\u00ff\r\n";
         root.socket().getOutputStream().write(raw.getBytes(StandardCharsets.ISO_8859_1));
         assertEquals("-ERR User names, rules and passwords must be valid UTF-8", root.read());

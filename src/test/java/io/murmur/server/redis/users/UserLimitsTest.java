@@ -47,7 +47,7 @@ class UserLimitsTest {
     }
 
     @Test
-    void limitsCommandsUnderWay() throws IOException {
+    void limitsCommandsInFlight() throws IOException {
         try (ServerFixture fixture = fixture(new UserLimits(10, 2, 1 << 20));
                 RawClient one = ann(fixture);
                 RawClient two = ann(fixture);

@@ -85,7 +85,7 @@ class PagesShowWhatReadsWouldTest {
     }
 
     @Test
-    void allowsEitherAfterUnknownDelete() {
+    void allowsKeyListedOrMissingAfterDeleteWithUnknownOutcome() {
         write(1, "v", null, true);
         write(2, null, null, false);
         assertEquals(0, breaches(100, false));
@@ -93,7 +93,7 @@ class PagesShowWhatReadsWouldTest {
     }
 
     @Test
-    void allowsEitherForValueWithExpiry() {
+    void allowsKeyListedOrMissingIfValueHasExpiry() {
         write(1, "v", Expiry.at(50), true);
         assertEquals(0, breaches(100, false));
         assertEquals(0, breaches(100, true));

@@ -112,7 +112,7 @@ class AdditionsAreCountedTest {
     }
 
     @Test
-    void acceptsLateEffectOfUnknownResult() {
+    void acceptsLateEffectOfWriteWithUnknownOutcome() {
         add(1, 1);
         change(2, new Mutation.Delete(), UNKNOWN, 5);
         change(3, unite(2), UNKNOWN, 5);
@@ -129,14 +129,14 @@ class AdditionsAreCountedTest {
     }
 
     @Test
-    void rejectsAnswerThatCountedElementIsNew() {
+    void rejectsReplyThatCountedElementIsNew() {
         add(1, 1);
         change(2, unite(1), written(1), 5);
         assertEquals(1, breaches(1));
     }
 
     @Test
-    void rejectsAnswerThatDeletedElementIsNotNew() {
+    void rejectsReplyThatDeletedElementIsNotNew() {
         add(1, 1);
         delete(2);
         change(3, unite(1), written(0), 5);
@@ -144,7 +144,7 @@ class AdditionsAreCountedTest {
     }
 
     @Test
-    void acceptsAnswerThatIncludesConcurrentAddition() {
+    void acceptsReplyThatIncludesConcurrentAddition() {
         add(1, 1);
         change(2, unite(1), written(1), 20);
         change(3, unite(1), written(0), 5);

@@ -105,7 +105,7 @@ class IncrementsAddUpTest {
     }
 
     @Test
-    void rejectsAnswerWithoutEarlierIncrement() {
+    void rejectsReplyWithoutEarlierIncrement() {
         add(1, 1, counter(1, 1), 1);
         add(2, 2, counter(2, 3), 2);
         assertEquals(1, breaches(counter(2, 3)));
@@ -153,7 +153,7 @@ class IncrementsAddUpTest {
     }
 
     @Test
-    void checksFieldLikeKeyOfItsOwn() {
+    void checksFieldLikeSeparateKey() {
         addToField(1, 1, 1);
         addToField(2, 2, 3);
         VersionVector context = VersionVector.of(a(2));

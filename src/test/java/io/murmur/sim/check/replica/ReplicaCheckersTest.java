@@ -127,7 +127,7 @@ class ReplicaCheckersTest {
     }
 
     @Test
-    void rejectsAnswerBeforeWriteQuorumIsDurable() {
+    void rejectsReplyBeforeWriteQuorumIsDurable() {
         created(1);
         var write = write(new Outcome.Written(CausalPast.of(EVENT), true));
         assertEquals(0, breachesAt(write, 0, EVENT, LATER, NOTHING));
@@ -198,7 +198,7 @@ class ReplicaCheckersTest {
         TreeMap<Key, VersionVector> contexts = new TreeMap<>();
         contexts.put(KEY, context);
         history.note(new Fact.Knew(ONE, history.partitionOf(KEY), clock, contexts, List.of()));
-        return breaches(new ClocksTellTheTruth());
+        return breaches(new ClocksMatchRows());
     }
 
     @Test

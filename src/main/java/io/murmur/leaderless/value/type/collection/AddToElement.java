@@ -49,7 +49,7 @@ public record AddToElement(
     }
 
     @Override
-    public AddToElement anew(Dot event) {
+    public AddToElement forSecondRound(Dot event) {
         return new AddToElement(type, name, amount, event);
     }
 
@@ -61,17 +61,17 @@ public record AddToElement(
     @Override
     public @Nullable Refusal refusalOfElements(StoredObject current, Terms terms) {
         Sibling shown = CollectionView.find(current, element(), terms.wallMillis());
-        Refusal noNumber = shown == null || type == KeyType.SORTED_SET
+        Refusal numberRefusal = shown == null || type == KeyType.SORTED_SET
                 ? null
                 : CounterAdd.refusalOf(CounterView.numberOf(shown.value()), amount);
-        return noNumber == null ? CollectionStep.refusalOfRoom(names(), current, terms) : noNumber;
+        return numberRefusal == null ? CollectionStep.refusalIfFull(names(), current, terms) : numberRefusal;
     }
 
     /// Returns true only for the previous running total of the same writer. An increment leaves the other events of
     /// the element in place.
     @Override
     public boolean replaces(Sibling sibling, Terms terms) {
-        return sibling.amountInElement() != null && sibling.isOf(terms.self());
+        return sibling.amountInElement() != null && sibling.isWrittenBy(terms.self());
     }
 
     /// Returns the sibling with the new running total. A second round adds the amount again only if the increment of
@@ -91,7 +91,7 @@ public record AddToElement(
     }
 
     @Override
-    public boolean hasMade(Sibling sibling, Effect effect) {
+    public boolean isContainedIn(Sibling sibling, Effect effect) {
         return element().equals(sibling.element()) && effect.isCountedIn(sibling);
     }
 
@@ -101,14 +101,14 @@ public record AddToElement(
     }
 
     @Override
-    public boolean isMisplaced(StoredObject others, ConflictRule rule, long wallMillis) {
+    public boolean hasWrongType(StoredObject others, ConflictRule rule, long wallMillis) {
         return CollectionEffect.isOtherThan(type, others, rule, wallMillis);
     }
 
-    /// Returns the element's new number, encoded as by [ElementSum#shownAs].
+    /// Returns the element's new number, encoded as by [ElementSum#encodedNumber].
     @Override
-    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
-        return ElementSum.shownAs(type, CollectionView.find(effect.inTurn(), element(), effect.wallMillis()));
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
+        return ElementSum.encodedNumber(type, CollectionView.find(effect.withoutLaterIncrements(), element(), effect.wallMillis()));
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 record CollectionEffect(ElementChange change, Effect effect) {
 
     /// Returns whether other events of the changed elements remain beside the new events.
-    boolean isLeftOver() {
+    boolean hasLeftoverEvents() {
         return !heldElsewhere(_ -> true).isEmpty()
                 || !heldBefore(effect.object(), _ -> true).isEmpty();
     }
@@ -27,41 +27,41 @@ record CollectionEffect(ElementChange change, Effect effect) {
     /// Returns the changed elements that existed before the change.
     ///
     /// @param found the changed elements that the coordinator's replica already held
-    /// @param counts selects the events that precede the change, among those that the coordinator's replica had not
+    /// @param filter selects the events that precede the change, among those that the coordinator's replica had not
     ///     received
-    Set<Value> before(Collection<Value> found, Predicate<Sibling> counts) {
-        Set<Value> before = heldElsewhere(counts);
+    Set<Value> before(Collection<Value> found, Predicate<Sibling> filter) {
+        Set<Value> before = heldElsewhere(filter);
         before.addAll(found);
         // An element may have expired on the coordinator's replica although another replica has extended its expiry.
-        before.addAll(heldBefore(effect.known(), element -> effect.known().endOf(element) > effect.wallMillis()));
+        before.addAll(heldBefore(effect.known(), element -> effect.known().expiryTimeOf(element) > effect.wallMillis()));
         return before;
     }
 
     /// Returns the changed elements in `from` whose older events the coordinator's replica still holds. That replica
     /// considered these events expired.
-    private Set<Value> heldBefore(StoredObject from, Predicate<Sibling> counts) {
+    private Set<Value> heldBefore(StoredObject from, Predicate<Sibling> filter) {
         return held(
                 from,
-                sibling -> effect.object().holds(sibling.dot()) && !effect.isOfThis(sibling) && counts.test(sibling));
+                sibling -> effect.object().holds(sibling.dot()) && !effect.containsChange(sibling) && filter.test(sibling));
     }
 
     /// Returns the changed elements that exist on other replicas because of events that the coordinator's replica had
     /// not received.
-    private Set<Value> heldElsewhere(Predicate<Sibling> counts) {
+    private Set<Value> heldElsewhere(Predicate<Sibling> filter) {
         return held(
                 effect.beyond(),
                 sibling -> !effect.object().context().covers(sibling.dot())
                         && !effect.isLater(sibling)
-                        && counts.test(sibling));
+                        && filter.test(sibling));
     }
 
-    private Set<Value> held(StoredObject from, Predicate<Sibling> counts) {
+    private Set<Value> held(StoredObject from, Predicate<Sibling> filter) {
         Set<Value> held = new TreeSet<>();
         if (from.isKnown()) {
             Set<Value> names = new TreeSet<>(change.names());
             for (Sibling sibling : from.siblings()) {
                 Value name = CollectionStep.nameIn(names, change.type(), sibling);
-                if (name != null && counts.test(sibling)) {
+                if (name != null && filter.test(sibling)) {
                     held.add(name);
                 }
             }

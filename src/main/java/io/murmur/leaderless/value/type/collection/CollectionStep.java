@@ -26,14 +26,14 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
 
     Changed applyTo(NewEvents events) {
         SortedSet<Value> names = new TreeSet<>(change.names());
-        boolean takesBack = terms.attempt() == Attempt.TAKE_BACK;
-        boolean takesExpiredAway = !terms.attempt().isFirst() || !terms.has(Safeguard.LEARN_OF_ELEMENTS);
-        ElementChange done = takesBack ? new RemoveElements(change.type(), change.names()) : change;
-        Predicate<Sibling> taken = takesBack
+        boolean reverts = terms.attempt() == Attempt.REVERT;
+        boolean removesExpired = !terms.attempt().isFirst() || !terms.has(Safeguard.REDO_STALE_ELEMENT_CHANGE);
+        ElementChange effectiveChange = reverts ? new RemoveElements(change.type(), change.names()) : change;
+        Predicate<Sibling> superseded = reverts
                 ? sibling -> sibling.element() != null && sibling.operation().equals(terms.operation())
                 : sibling -> sibling.isDelete()
                         || (hasExpired(sibling)
-                                ? takesExpiredAway
+                                ? removesExpired
                                 : nameIn(names, change.type(), sibling) != null && change.replaces(sibling, terms));
         Predicate<Sibling> lost = lostToLastWriter();
         NewEvents later =
@@ -41,8 +41,8 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         StoredObject after = terms.merge()
                 .change(
                         current,
-                        sibling -> sibling.isRemoval() || taken.test(sibling) || lost.test(sibling),
-                        done.written(current, later, terms));
+                        sibling -> sibling.isRemoval() || superseded.test(sibling) || lost.test(sibling),
+                        effectiveChange.written(current, later, terms));
         return new Changed(current, after, List.copyOf(found(names)));
     }
 
@@ -50,7 +50,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         SortedSet<Value> found = new TreeSet<>();
         for (Sibling sibling : current.siblings()) {
             Value name = nameIn(names, change.type(), sibling);
-            if (name != null && current.endOf(sibling) > terms.wallMillis()) {
+            if (name != null && current.expiryTimeOf(sibling) > terms.wallMillis()) {
                 found.add(name);
             }
         }
@@ -67,7 +67,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
     /// Returns whether a sibling has expired and may be removed. Increments of the whole key are kept, because their
     /// writer may not know of the removal and would continue the count.
     private boolean hasExpired(Sibling sibling) {
-        return sibling.isValue() && sibling.amount() == null && current.endOf(sibling) <= terms.wallMillis();
+        return sibling.isValue() && sibling.amount() == null && current.expiryTimeOf(sibling) <= terms.wallMillis();
     }
 
     /// Selects the plain values and deletes that are hidden under last-writer-wins. Every write removes them, because
@@ -106,7 +106,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
 
     /// Returns a refusal if adding these elements would exceed the size limit of the collection, and otherwise null.
     /// It counts distinct names, because concurrent writes and increments can give one element several events.
-    static @Nullable Refusal refusalOfRoom(Collection<Value> names, StoredObject current, Terms terms) {
+    static @Nullable Refusal refusalIfFull(Collection<Value> names, StoredObject current, Terms terms) {
         int elementsMax = terms.rules().elementsMax();
         if (current.siblings().size() + names.size() <= elementsMax) {
             return null;
@@ -115,7 +115,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         for (Sibling sibling : current.siblings()) {
             Element element = sibling.element();
             Value name = element == null ? null : element.name();
-            if (name != null && current.endOf(sibling) > terms.wallMillis()) {
+            if (name != null && current.expiryTimeOf(sibling) > terms.wallMillis()) {
                 living.add(name);
             }
         }

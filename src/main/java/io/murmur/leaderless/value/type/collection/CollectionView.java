@@ -24,7 +24,7 @@ public final class CollectionView {
         for (Sibling sibling : object.siblings()) {
             Element element = sibling.element();
             Value name = element == null ? null : element.name();
-            if (element == null || name == null || !element.isIn(type) || object.endOf(sibling) <= wallMillis) {
+            if (element == null || name == null || !element.isIn(type) || object.expiryTimeOf(sibling) <= wallMillis) {
                 continue;
             }
             if (sibling.amountInElement() == null) {
@@ -44,7 +44,7 @@ public final class CollectionView {
         Sibling found = null;
         ElementSum added = new ElementSum(wanted);
         for (Sibling sibling : object.siblings()) {
-            if (!wanted.equals(sibling.element()) || object.endOf(sibling) <= wallMillis) {
+            if (!wanted.equals(sibling.element()) || object.expiryTimeOf(sibling) <= wallMillis) {
                 continue;
             }
             if (sibling.amountInElement() == null) {

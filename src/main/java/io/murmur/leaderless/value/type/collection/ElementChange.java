@@ -69,7 +69,7 @@ public sealed interface ElementChange extends TypeChange permits PutElements, Ad
     /// Returns the causal history without totals. The totals of all elements would be as large as the key. They are
     /// not needed, because clients do not send back the history that they receive for a change of elements.
     @Override
-    default CausalPast told(StoredObject object) {
+    default CausalPast pastForClient(StoredObject object) {
         return CausalPast.of(object.context());
     }
 

@@ -47,18 +47,18 @@ public final class ElementSum {
 
     /// Returns the element as readers see it. A value that is not a number stays as it is.
     ///
-    /// @param put the element's value without increments, or null if there is none
+    /// @param base the element's value without increments, or null if there is none
     @Nullable
-    Sibling addedTo(@Nullable Sibling put) {
-        Sibling shown = put == null ? last : put;
+    Sibling addedTo(@Nullable Sibling base) {
+        Sibling shown = base == null ? last : base;
         if (shown == null) {
             return null;
         }
         if (element.type() == KeyType.SORTED_SET) {
-            return shown.showing(scoreOf(put == null ? sum : scoreOf(put.value()) + sum));
+            return shown.withVisibleValue(scoreOf(base == null ? sum : scoreOf(base.value()) + sum));
         }
-        Long number = put == null ? Long.valueOf(0) : CounterView.numberOf(put.value());
-        return number == null ? shown : shown.showing(Value.of(Long.toString(number + sum)));
+        Long number = base == null ? Long.valueOf(0) : CounterView.numberOf(base.value());
+        return number == null ? shown : shown.withVisibleValue(Value.of(Long.toString(number + sum)));
     }
 
     private static Value scoreOf(double score) {
@@ -73,7 +73,7 @@ public final class ElementSum {
 
     /// Returns the visible number of an element as a long. For a hash, this is the integer, or 0 if the value is not
     /// a number. For a sorted set, it is the bit pattern of the score.
-    public static long shownAs(KeyType type, @Nullable Sibling shown) {
+    public static long encodedNumber(KeyType type, @Nullable Sibling shown) {
         Value value = shown == null ? null : shown.value();
         if (type == KeyType.SORTED_SET) {
             return Double.doubleToLongBits(scoreOf(value));
@@ -88,8 +88,8 @@ public final class ElementSum {
         RunningTotal last = null;
         for (Sibling sibling : object.siblings()) {
             RunningTotal amount = sibling.amountInElement();
-            boolean isOwn = amount != null && sibling.isOf(self) && element.equals(sibling.element());
-            last = isOwn && object.endOf(sibling) > wallMillis ? amount : last;
+            boolean isOwn = amount != null && sibling.isWrittenBy(self) && element.equals(sibling.element());
+            last = isOwn && object.expiryTimeOf(sibling) > wallMillis ? amount : last;
         }
         return last;
     }

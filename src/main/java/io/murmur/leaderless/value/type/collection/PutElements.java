@@ -51,12 +51,12 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
 
     @Override
     public int events(Attempt attempt) {
-        return attempt == Attempt.TAKE_BACK ? 1 : entries.size();
+        return attempt == Attempt.REVERT ? 1 : entries.size();
     }
 
     @Override
     public @Nullable Refusal refusalOfElements(StoredObject current, Terms terms) {
-        return CollectionStep.refusalOfRoom(names(), current, terms);
+        return CollectionStep.refusalIfFull(names(), current, terms);
     }
 
     @Override
@@ -79,18 +79,18 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
     @Override
     public boolean isIncomplete(Effect effect) {
         CollectionEffect elements = new CollectionEffect(this, effect);
-        return (type != KeyType.SET && elements.isLeftOver()) || elements.hasExpired();
+        return (type != KeyType.SET && elements.hasLeftoverEvents()) || elements.hasExpired();
     }
 
     @Override
-    public boolean isMisplaced(StoredObject others, ConflictRule rule, long wallMillis) {
+    public boolean hasWrongType(StoredObject others, ConflictRule rule, long wallMillis) {
         return CollectionEffect.isOtherThan(type, others, rule, wallMillis);
     }
 
     /// Returns the number of elements that did not exist before. If concurrent changes add the same element and see
     /// each other, only the change with the earliest timestamp counts the element as new.
     @Override
-    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
         return (long) entries.size()
                 - new CollectionEffect(this, effect)
                         .before(found, effect::isEarlier)

@@ -52,19 +52,19 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
 
     @Override
     public boolean isIncomplete(Effect effect) {
-        return new CollectionEffect(this, effect).isLeftOver();
+        return new CollectionEffect(this, effect).hasLeftoverEvents();
     }
 
     /// Returns the number of removed elements.
     @Override
-    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
         return new CollectionEffect(this, effect).before(found, _ -> true).size();
     }
 
     /// Returns the number of elements that the coordinator's replica has found in both rounds. In the second round it
     /// also finds the elements that only other replicas held, unless another removal came first.
     @Override
-    public long numberAgain(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
+    public long replyNumberAfterSecondRound(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
         return found.size();
     }
 

@@ -35,7 +35,7 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
     }
 
     @Override
-    public CounterAdd anew(Dot event) {
+    public CounterAdd forSecondRound(Dot event) {
         return new CounterAdd(amount, event);
     }
 
@@ -59,9 +59,9 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         return refusalOf(shown, isAdded(current, terms) ? 0 : amount);
     }
 
-    /// Returns why `amount` must not be added to `number`, or null if it may be added.
+    /// Returns why `amount` must not be added to `replyNumber`, or null if it may be added.
     ///
-    /// @param number the visible number, or null if the value is not a number
+    /// @param replyNumber the visible number, or null if the value is not a number
     public static @Nullable Refusal refusalOf(@Nullable Long number, long amount) {
         if (number == null) {
             return Refusal.NOT_A_NUMBER;
@@ -79,8 +79,8 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
                 own == null ? null : own.amount(), isAdded ? 0 : amount, events.first(), terms.wallMillis());
         Sibling added = new Sibling(
                 events.first(), events.hybridTime(), terms.operation(), null, terms.expiryOf(current), after);
-        StoredObject standing = isAdded ? current : without(before, current);
-        return new Changed(current, terms.merge().add(standing, added, terms.wallMillis()));
+        StoredObject base = isAdded ? current : without(before, current);
+        return new Changed(current, terms.merge().add(base, added, terms.wallMillis()));
     }
 
     /// Returns whether the first round has added the amount, and that increment is still counted.
@@ -100,9 +100,9 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
     private static @Nullable Sibling countOf(StoredObject current, Terms terms) {
         Sibling last = null;
         for (Sibling sibling : current.siblings()) {
-            last = sibling.amount() != null && sibling.isOf(terms.self()) ? sibling : last;
+            last = sibling.amount() != null && sibling.isWrittenBy(terms.self()) ? sibling : last;
         }
-        return last == null || current.endOf(last) <= terms.wallMillis() ? null : last;
+        return last == null || current.expiryTimeOf(last) <= terms.wallMillis() ? null : last;
     }
 
     /// Removes the expired count that includes the increment of the first round. Otherwise the increment would count
@@ -111,20 +111,20 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         if (event == null) {
             return current;
         }
-        List<Sibling> left = new ArrayList<>(current.siblings());
-        left.removeIf(sibling -> sibling.includes(event));
-        return current.only(left);
+        List<Sibling> remaining = new ArrayList<>(current.siblings());
+        remaining.removeIf(sibling -> sibling.includes(event));
+        return current.only(remaining);
     }
 
     @Override
-    public boolean hasMade(Sibling sibling, Effect effect) {
+    public boolean isContainedIn(Sibling sibling, Effect effect) {
         return effect.isCountedIn(sibling);
     }
 
     /// Returns the number that readers see, or 0 if the value is not a number.
     @Override
-    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
-        Long shown = CounterView.shown(effect.inTurn(), rule, effect.wallMillis());
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
+        Long shown = CounterView.shown(effect.withoutLaterIncrements(), rule, effect.wallMillis());
         return shown == null ? 0 : shown;
     }
 

@@ -26,7 +26,7 @@ public final class CounterView {
         long sum = 0;
         for (Sibling sibling : object.siblings()) {
             RunningTotal amount = sibling.amount();
-            if (amount != null && object.endOf(sibling) > wallMillis) {
+            if (amount != null && object.expiryTimeOf(sibling) > wallMillis) {
                 sum += amount.total() - supersededOf(object, sibling, amount);
             }
         }

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 /// replicas. Its event replaces all existing additions, including the expired ones, with the union of those that are
 /// still valid. If the key turns out to have another type, the second event reverts the first instead.
 ///
-/// @param seen the sketch of the added elements
-public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
+/// @param sketch the sketch of the added elements
+public record HyperLogLogAdd(HyperLogLog sketch) implements TypeChange {
 
     public static final int KIND = 0;
 
     /// An addition combines all additions of the key when their number reaches a multiple of this constant.
-    public static final int UNITED_AFTER = 8;
+    public static final int COMBINE_INTERVAL = 8;
 
     @Override
     public int events(Attempt attempt) {
@@ -44,21 +44,21 @@ public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
 
     @Override
     public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
-        return terms.attempt().isFirst() && isMisplaced(current, terms.conflict(), terms.wallMillis())
+        return terms.attempt().isFirst() && hasWrongType(current, terms.conflict(), terms.wallMillis())
                 ? Refusal.WRONG_TYPE
                 : null;
     }
 
     @Override
     public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
-        boolean takesBack = terms.attempt() == Attempt.TAKE_BACK;
-        boolean unites = terms.attempt() == Attempt.SUPERSEDE || !terms.has(Safeguard.UNITE_AFTER_ASKING);
-        Predicate<Sibling> superseded = takesBack
+        boolean reverts = terms.attempt() == Attempt.REVERT;
+        boolean combines = terms.attempt() == Attempt.SUPERSEDE || !terms.has(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM);
+        Predicate<Sibling> superseded = reverts
                 ? sibling -> sibling.operation().equals(terms.operation())
-                : sibling -> unites && sibling.part() instanceof HyperLogLogAddition;
+                : sibling -> combines && sibling.part() instanceof HyperLogLogAddition;
         HyperLogLog all =
-                unites ? HyperLogLog.union(List.of(seen, HyperLogLogAddition.in(current, terms.wallMillis()))) : seen;
-        Part part = takesBack ? Element.TAKEN_BACK : new HyperLogLogAddition(all);
+                combines ? HyperLogLog.union(List.of(sketch, HyperLogLogAddition.in(current, terms.wallMillis()))) : sketch;
+        Part part = reverts ? Element.REVERTED : new HyperLogLogAddition(all);
         // The event must be later than all elements of collections. Otherwise a hidden collection would determine the
         // type of the key.
         NewEvents later = events.laterThan(current, sibling -> sibling.element() != null && sibling.isValue());
@@ -67,7 +67,7 @@ public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
                 later.hybridTime(),
                 terms.operation(),
                 null,
-                takesBack ? null : terms.expiryOf(withoutOthers(current)),
+                reverts ? null : terms.expiryOf(withoutOthers(current)),
                 part);
         return new Changed(
                 current,
@@ -78,39 +78,39 @@ public record HyperLogLogAdd(HyperLogLog seen) implements TypeChange {
     /// Returns the object without collections and counters, whose expiry does not apply to a HyperLogLog. Expiry
     /// events stay, because they apply to the whole key.
     private static StoredObject withoutOthers(StoredObject current) {
-        List<Sibling> left = current.siblings().stream()
+        List<Sibling> remaining = current.siblings().stream()
                 .filter(sibling -> sibling.element() == null && sibling.amount() == null)
                 .toList();
-        return left.size() == current.siblings().size() ? current : current.only(left);
+        return remaining.size() == current.siblings().size() ? current : current.only(remaining);
     }
 
-    /// Returns whether a second round must combine the additions. That is the case for one in [#UNITED_AFTER]
+    /// Returns whether a second round must combine the additions. That is the case for one in [#COMBINE_INTERVAL]
     /// additions, and for an addition that finds an expired one.
     @Override
     public boolean isIncomplete(Effect effect) {
-        long standing = effect.object().siblings().stream()
+        long additions = effect.object().siblings().stream()
                 .filter(sibling -> sibling.part() instanceof HyperLogLogAddition)
                 .count();
-        return standing % UNITED_AFTER == 0
+        return additions % COMBINE_INTERVAL == 0
                 || effect.hasExpired(sibling -> sibling.part() instanceof HyperLogLogAddition);
     }
 
     @Override
-    public boolean isMisplaced(StoredObject others, ConflictRule rule, long wallMillis) {
-        return HyperLogLogView.isSomethingElse(others, rule, wallMillis);
+    public boolean hasWrongType(StoredObject others, ConflictRule rule, long wallMillis) {
+        return HyperLogLogView.hasOtherType(others, rule, wallMillis);
     }
 
     /// Returns 1 if the change created the key or altered the sketch, and otherwise 0.
     @Override
-    public long number(Effect effect, ConflictRule rule, Collection<Value> found) {
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
         StoredObject before = effect.before();
         HyperLogLog shown = HyperLogLogView.of(before, rule, effect.wallMillis());
-        return !before.isAliveAt(effect.wallMillis()) || (shown != null && !shown.includes(seen)) ? 1 : 0;
+        return !before.isAliveAt(effect.wallMillis()) || (shown != null && !shown.includes(sketch)) ? 1 : 0;
     }
 
     @Override
     public void writeTo(BytesWriter out) {
-        seen.writeTo(out.u8(KIND));
+        sketch.writeTo(out.u8(KIND));
     }
 
     /// Reads the rest of a change after its kind.

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// One addition to a HyperLogLog. It holds the sketch of the added elements. If its writer combined earlier
 /// additions, the sketch includes them too. Readers see the union of all additions.
 ///
-/// @param seen the sketch, which is empty if the key was created without an element
-public record HyperLogLogAddition(HyperLogLog seen) implements Part {
+/// @param sketch the sketch, which is empty if the key was created without an element
+public record HyperLogLogAddition(HyperLogLog sketch) implements Part {
 
     public static final int KIND = 7;
 
@@ -27,7 +27,7 @@ public record HyperLogLogAddition(HyperLogLog seen) implements Part {
 
     /// Returns the sketch of a sibling, or null if the sibling is not an addition to a HyperLogLog.
     public static @Nullable HyperLogLog of(Sibling sibling) {
-        return sibling.part() instanceof HyperLogLogAddition(var seen) ? seen : null;
+        return sibling.part() instanceof HyperLogLogAddition(var sketch) ? sketch : null;
     }
 
     /// Returns the union of all additions in the object that have not expired.
@@ -36,9 +36,9 @@ public record HyperLogLogAddition(HyperLogLog seen) implements Part {
     public static HyperLogLog in(StoredObject object, long wallMillis) {
         List<HyperLogLog> all = new ArrayList<>();
         for (Sibling sibling : object.siblings()) {
-            HyperLogLog seen = of(sibling);
-            if (seen != null && object.endOf(sibling) > wallMillis) {
-                all.add(seen);
+            HyperLogLog sketch = of(sibling);
+            if (sketch != null && object.expiryTimeOf(sibling) > wallMillis) {
+                all.add(sketch);
             }
         }
         return all.isEmpty() ? HyperLogLog.EMPTY : HyperLogLog.union(all);
@@ -52,7 +52,7 @@ public record HyperLogLogAddition(HyperLogLog seen) implements Part {
     @Override
     public PartWords words() {
         return new PartWords(
-                "seen, about " + seen.estimate(),
+                "seen, about " + sketch.estimate(),
                 "addition",
                 "the union of %s",
                 "the elements of %s",
@@ -62,7 +62,7 @@ public record HyperLogLogAddition(HyperLogLog seen) implements Part {
 
     @Override
     public int length() {
-        return seen.length();
+        return sketch.length();
     }
 
     @Override
@@ -82,7 +82,7 @@ public record HyperLogLogAddition(HyperLogLog seen) implements Part {
         if (expiry != null) {
             out.i64(expiry.atMillis());
         }
-        seen.writeTo(out);
+        sketch.writeTo(out);
     }
 
     /// Reads an encoded addition, and returns `event` with that content.

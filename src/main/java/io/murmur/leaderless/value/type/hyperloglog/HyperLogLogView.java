@@ -38,7 +38,7 @@ public final class HyperLogLogView {
     ///
     /// @param rule decides which of several plain values readers see
     /// @param wallMillis the time that decides whether a value has expired
-    public static boolean isSomethingElse(StoredObject object, ConflictRule rule, long wallMillis) {
+    public static boolean hasOtherType(StoredObject object, ConflictRule rule, long wallMillis) {
         return hasOthers(object) && of(object, rule, wallMillis) == null;
     }
 

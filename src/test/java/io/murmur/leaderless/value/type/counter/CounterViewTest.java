@@ -99,7 +99,7 @@ class CounterViewTest {
         assertEquals(List.of("100"), shown(written));
         assertEquals(List.of("104"), shown(merge.merge(written, seven)), "four of the seven came after");
         assertEquals(List.of("4"), shown(merge.merge(deleted(three), seven)));
-        ObjectMerge withoutSafeguard = new ObjectMerge(Safeguards.without(Safeguard.SUBTRACT_WHAT_WAS_SUPERSEDED));
+        ObjectMerge withoutSafeguard = new ObjectMerge(Safeguards.without(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS));
         StoredObject wrong = withoutSafeguard.write(three, three.past(), sibling(new Dot(B, 1), "100"));
         assertEquals(List.of("107"), shown(withoutSafeguard.merge(wrong, seven)), "three count although superseded");
     }
@@ -111,7 +111,7 @@ class CounterViewTest {
 
     /// The superseded amount of the earlier counter must not be subtracted from the new counter.
     @Test
-    void aCounterStartedAnewSubtractsNothing() {
+    void restartedCounterSubtractsNothing() {
         StoredObject three = merge.add(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1), NOW);
         StoredObject anew = merge.add(deleted(three), amount(new Dot(A, 2), 5, 2), NOW);
         assertEquals(List.of("5"), shown(anew));

@@ -1,0 +1,68 @@
+package io.murmur.backup.export;
+
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.tool.Pause;
+import io.murmur.encoding.rdb.DumpedKey;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/// Limits the rate at which a backup or an export reads keys, and displays the progress. Not thread-safe.
+public final class ReadThrottle {
+
+    private static final double BYTES_PER_MIB = 1 << 20;
+
+    /// The number of bytes that is added to the size of each key, to account for the fixed cost of reading a key.
+    private static final int KEY_OVERHEAD_BYTES = 100;
+
+    /// The longest time for which reading may exceed the limit to catch up after a slow period.
+    private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /// The longest single pause. The delay for a huge key is spread over the following pages, so that the leaders
+    /// do not release the consistent cut.
+    private static final long PAUSE_MILLIS_MAX = 30_000;
+
+    private final double nanosPerByte;
+    private final ProgressLine progress;
+    private long dueNanos = System.nanoTime();
+    private long keys;
+    private long bytes;
+
+    /// @param mebibytesPerSecond the rate limit; 0 for no limit
+    public ReadThrottle(double mebibytesPerSecond, ProgressLine progress) {
+        this.nanosPerByte = mebibytesPerSecond == 0 ? 0 : 1e9 / (mebibytesPerSecond * BYTES_PER_MIB);
+        this.progress = progress;
+    }
+
+    /// Counts a key, and charges its size against the rate limit.
+    void count(DumpedKey key) {
+        keys++;
+        charge(key);
+    }
+
+    /// Charges the size of an entry against the rate limit without counting it as a key. Used for fences.
+    void charge(DumpedKey key) {
+        long size = (long) key.key().length() + key.payload().length();
+        bytes += size;
+        dueNanos += (long) ((size + KEY_OVERHEAD_BYTES) * nanosPerByte);
+    }
+
+    /// Updates the progress line, and waits until the rate limit allows the next page to be read.
+    ///
+    /// @param hash the key hash up to which the part has been read
+    void beforePage(String namespace, int part, int parts, long hash) throws InterruptedException {
+        double fractionDone = (part + (hash >>> 1) * 0x1p-63) / parts;
+        progress.show(() -> String.format(
+                Locale.ROOT,
+                "Reading namespace %s: %.0f %%. So far %,d keys, %.1f MiB",
+                namespace,
+                100 * fractionDone,
+                keys,
+                bytes / BYTES_PER_MIB));
+        long aheadNanos = dueNanos - System.nanoTime();
+        if (aheadNanos > 0) {
+            Pause.millis(Math.min(PAUSE_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(aheadNanos)));
+        } else if (aheadNanos < -BURST_NANOS) {
+            dueNanos -= aheadNanos + BURST_NANOS;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.murmur.backup.load;
+
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/// Counts the outcomes of the keys that a [KeyLoader] processes, and produces the [LoadResult]. Thread-safe.
+final class LoadCounter {
+
+    private static final int REFUSALS_KEPT_MAX = 100;
+
+    private final List<LoadResult.Refusal> refusals = new ArrayList<>();
+    private final BiConsumer<Key, ExistingKeys.State> skipped;
+    private long loaded;
+    private long existed;
+    private long expired;
+    private long refused;
+    private long withoutSiblings;
+    private long bytes;
+
+    LoadCounter(BiConsumer<Key, ExistingKeys.State> skipped) {
+        this.skipped = skipped;
+    }
+
+    synchronized void loaded(DumpedKey key, boolean keepsSiblings) {
+        loaded++;
+        bytes += key.payload().length();
+        withoutSiblings += keepsSiblings || key.siblings().isEmpty() ? 0 : 1;
+    }
+
+    synchronized void existed(DumpedKey key, ExistingKeys.State state) {
+        skipped.accept(key.key(), state);
+        existed++;
+    }
+
+    synchronized void expired() {
+        expired++;
+    }
+
+    synchronized void refused(DumpedKey key, String reason) {
+        if (refused++ < REFUSALS_KEPT_MAX) {
+            refusals.add(new LoadResult.Refusal(key.key().toString(), reason));
+        }
+    }
+
+    synchronized LoadResult result() {
+        return new LoadResult(loaded, existed, expired, refused, withoutSiblings, bytes, refusals);
+    }
+}

@@ -1,0 +1,91 @@
+package io.murmur.cli.certificates;
+
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tls.OwnKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A directory with certificates (`NAME.pem`) and their private keys (`NAME-key.pem`). Existing keys are never
+/// changed.
+record CertificateDirectory(Path path) {
+
+    private static final String CERTIFICATE = ".pem";
+    private static final String KEY = "-key.pem";
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    Path certificate(String name) {
+        return path.resolve(name + CERTIFICATE);
+    }
+
+    Path key(String name) {
+        return path.resolve(name + KEY);
+    }
+
+    /// Returns the names of all certificates, in ascending order.
+    List<String> names() throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(file -> file.endsWith(CERTIFICATE) && !file.endsWith(KEY))
+                    .map(file -> file.substring(0, file.length() - CERTIFICATE.length()))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /// Returns whether both the certificate and the key with this name exist.
+    ///
+    /// @throws CommandFailed if only one of the two files exists
+    boolean has(String name) throws CommandFailed {
+        boolean hasCertificate = Files.exists(certificate(name));
+        boolean hasKey = Files.exists(key(name));
+        if (hasCertificate != hasKey) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    (hasKey
+                                    ? key(name) + " is there without " + certificate(name)
+                                    : certificate(name) + " is there without " + key(name))
+                            + "; restore the missing file, or move this one away to create a new pair");
+        }
+        return hasKey;
+    }
+
+    OwnKey read(String name) throws IOException {
+        return OwnKey.read(certificate(name), key(name));
+    }
+
+    /// Writes the certificate and the key. Only the owner of the key file can read it.
+    void write(String name, OwnKey own) throws IOException {
+        Files.createDirectories(path);
+        Files.createFile(key(name), OWNER_ONLY);
+        Files.writeString(key(name), own.keyText());
+        Files.writeString(certificate(name), own.certificateText(), StandardOpenOption.CREATE_NEW);
+    }
+
+    /// Replaces a certificate atomically, so that a running node reads either the old or the new file. The new file
+    /// keeps the owner, the group and the permissions of the old one.
+    void replace(String name, X509Certificate certificate) throws IOException {
+        Path file = certificate(name).toRealPath();
+        Path written = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), OwnKey.textOf(certificate));
+        PosixFileAttributes before = Files.readAttributes(file, PosixFileAttributes.class);
+        PosixFileAttributeView view = Files.getFileAttributeView(written, PosixFileAttributeView.class);
+        view.setPermissions(before.permissions());
+        if (!before.owner().equals(view.readAttributes().owner())
+                || !before.group().equals(view.readAttributes().group())) {
+            view.setOwner(before.owner());
+            view.setGroup(before.group());
+        }
+        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

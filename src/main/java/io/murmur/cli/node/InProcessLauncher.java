@@ -1,0 +1,90 @@
+package io.murmur.cli.node;
+
+import io.murmur.node.MurmurNode;
+import io.murmur.node.StartRefused;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.watch.Fatal;
+import io.murmur.node.watch.HeapGrowth;
+import io.murmur.storage.failure.FileErrors;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The production [NodeLauncher]. It also configures the JVM for the node, so a process may run only one node.
+public final class InProcessLauncher implements NodeLauncher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InProcessLauncher.class);
+
+    @Override
+    public RunningNode start(NodeSettings settings, boolean acceptLoss) throws RefusedStart, IOException {
+        new Fatal().watchThreads();
+        HeapGrowth.limit();
+        return new Running(settings, startNode(settings, acceptLoss));
+    }
+
+    private static MurmurNode startNode(NodeSettings settings, boolean acceptLoss) throws RefusedStart, IOException {
+        try {
+            return MurmurNode.start(settings, acceptLoss);
+        } catch (StartRefused refused) {
+            Throwable cause = refused.getCause();
+            if (cause != null && FileErrors.isDiskFull(cause)) {
+                // A full disk is not a reason to refuse the data directory. Report an ordinary failure, so that the
+                // service manager retries until disk space has been freed.
+                throw new IOException(refused.getMessage(), refused);
+            }
+            throw new RefusedStart(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    /// A running node. If the node stops because it has replaced a lost node, this class starts it again in the
+    /// same process.
+    private static final class Running implements RunningNode {
+
+        private final NodeSettings settings;
+        private MurmurNode node;
+        private boolean isStopping;
+
+        Running(NodeSettings settings, MurmurNode node) {
+            this.settings = settings;
+            this.node = node;
+        }
+
+        @Override
+        public boolean awaitEnd() throws InterruptedException {
+            while (true) {
+                MurmurNode running = current();
+                boolean clean = running.awaitEnd();
+                if (!running.wantsRestart() || !restart()) {
+                    return clean;
+                }
+            }
+        }
+
+        private synchronized MurmurNode current() {
+            return node;
+        }
+
+        private synchronized boolean restart() {
+            if (isStopping) {
+                return false;
+            }
+            try {
+                node = startNode(settings, false);
+                return true;
+            } catch (RefusedStart | IOException refused) {
+                LOG.error("The node could not be restarted: {}", refused.getMessage());
+                return false;
+            }
+        }
+
+        @Override
+        public synchronized void stop() {
+            isStopping = true;
+            try {
+                node.close();
+            } catch (IOException failed) {
+                LOG.error("The data directory was not closed cleanly: {}", failed.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package io.murmur.cli.status;
+
+import io.murmur.tool.Address;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.NodeStatus.Member;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The status replies of all nodes, combined into one row per node. A node that did not reply also has a row if other
+/// nodes know it. Immutable.
+///
+/// @param rows the rows, ordered by node name
+record ClusterOverview(List<Row> rows) {
+
+    /// The status of one node, or the reason why it is missing.
+    ///
+    /// @param name the node's name, or its address if the name is unknown
+    /// @param address the address that was queried; empty if the address is unknown
+    /// @param status the node's status; null if the node did not return one
+    /// @param silence the reason why the node returned no status; empty if it returned one
+    /// @param isThere whether any server responded at the address
+    record Row(String name, String address, @Nullable NodeStatus status, String silence, boolean isThere) {
+
+        boolean isReady() {
+            return status != null && status.node().isReady();
+        }
+    }
+
+    ClusterOverview {
+        rows = List.copyOf(rows);
+    }
+
+    /// Combines the results of all requests.
+    ///
+    /// @param guessed the default addresses that were tried without the user naming them. Such an address gets no
+    ///     row if it did not respond, unless another node names it or no node responded at all
+    static ClusterOverview of(List<StatusResult> answers, Collection<Address> guessed) {
+        return new ClusterOverview(new RowBuilder(answers).rows(guessed));
+    }
+
+    /// Returns the status of each node that replied.
+    List<NodeStatus> answered() {
+        List<NodeStatus> answered = new ArrayList<>();
+        for (Row row : rows) {
+            if (row.status() != null) {
+                answered.add(row.status());
+            }
+        }
+        return answered;
+    }
+
+    /// Returns whether any server responded, even with an error.
+    boolean hasAnyResponse() {
+        return rows.stream().anyMatch(Row::isThere);
+    }
+
+    /// Returns whether all nodes replied and are ready, and no partition lacks a replica.
+    boolean isHealthy() {
+        return !rows.isEmpty() && rows.stream().allMatch(Row::isReady) && partitionsWithLostReplica() == 0;
+    }
+
+    /// Returns the number of partitions that have a replica on a lost node. The rows do not show this, because a
+    /// lost node is not a member.
+    int partitionsWithLostReplica() {
+        return answered().stream()
+                .map(NodeStatus::partitions)
+                .mapToInt(partitions ->
+                        partitions == null ? 0 : Objects.requireNonNullElse(partitions.withLostReplica(), 0))
+                .max()
+                .orElse(0);
+    }
+
+    /// Returns the entry for the node `seen` in the member list of `viewer`, or null if `viewer` does not know that
+    /// node.
+    static @Nullable Member memberSeenBy(NodeStatus viewer, Row seen) {
+        return viewer.members().stream()
+                .filter(member -> isSameNode(member, seen))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Returns whether `member` and `row` are the same node. Compares ids if both are known, because a name can
+    /// move to another node.
+    private static boolean isSameNode(Member member, Row row) {
+        NodeStatus status = row.status();
+        String id = member.id();
+        return (status == null || id == null)
+                ? member.name().equals(row.name())
+                : status.node().id().equals(id);
+    }
+
+    /// Builds the rows from the results of the requests.
+    private static final class RowBuilder {
+
+        private final Map<String, StatusResult.Received> receivedById = new TreeMap<>();
+        private final Map<String, StatusResult.Failed> silentByAddress = new TreeMap<>();
+
+        RowBuilder(List<StatusResult> answers) {
+            for (StatusResult answer : answers) {
+                switch (answer) {
+                    case StatusResult.Received received ->
+                        receivedById.putIfAbsent(received.status().node().id(), received);
+                    case StatusResult.Failed silent ->
+                        silentByAddress.put(silent.address().toString(), silent);
+                }
+            }
+        }
+
+        List<Row> rows(Collection<Address> guessed) {
+            List<Row> rows = new ArrayList<>();
+            for (StatusResult.Received received : receivedById.values()) {
+                rows.add(new Row(received.status().node().name(), received.address().toString(), received.status(), "", true));
+            }
+            rows.addAll(silentMembers().values());
+            for (StatusResult.Failed silent : silentByAddress.values()) {
+                if (receivedById.isEmpty() || !guessed.contains(silent.address())) {
+                    String address = silent.address().toString();
+                    rows.add(new Row(address, address, null, silent.reason(), silent.isThere()));
+                }
+            }
+            rows.sort(Comparator.comparing(Row::name).thenComparing(Row::address));
+            return rows;
+        }
+
+        /// Returns a row for each member that other nodes know but that did not reply. Removes the addresses of
+        /// these members from `silentByAddress`, so that they do not get a second row.
+        private Map<String, Row> silentMembers() {
+            Map<String, Row> silent = new TreeMap<>();
+            for (StatusResult.Received received : receivedById.values()) {
+                for (Member member : received.status().members()) {
+                    if (!hasAnswered(member)) {
+                        silent.merge(
+                                member.name(),
+                                row(member),
+                                (known, other) -> known.address().isEmpty() ? other : known);
+                    }
+                }
+            }
+            silent.values().forEach(row -> silentByAddress.remove(row.address()));
+            return silent;
+        }
+
+        private boolean hasAnswered(Member member) {
+            String id = member.id();
+            return id != null
+                    ? receivedById.containsKey(id)
+                    : receivedById.values().stream()
+                            .anyMatch(received -> received.status().node().name().equals(member.name()));
+        }
+
+        private Row row(Member member) {
+            Address address = Address.ofMember(member);
+            if (address == null) {
+                return new Row(member.name(), "", null, "its HTTP address is not known", false);
+            }
+            StatusResult.Failed silent = silentByAddress.get(address.toString());
+            return silent == null
+                    ? new Row(member.name(), address.toString(), null, "a different node responds at that address", false)
+                    : new Row(member.name(), address.toString(), null, silent.reason(), silent.isThere());
+        }
+    }
+}

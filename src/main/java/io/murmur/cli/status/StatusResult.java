@@ -1,0 +1,19 @@
+package io.murmur.cli.status;
+
+import io.murmur.tool.Address;
+import io.murmur.server.http.status.NodeStatus;
+
+/// The result of requesting the status from one address.
+sealed interface StatusResult {
+
+    Address address();
+
+    /// A node returned its status.
+    record Received(Address address, NodeStatus status) implements StatusResult {}
+
+    /// The request did not return a status.
+    ///
+    /// @param reason a short description of the failure, such as "connection refused"
+    /// @param isThere whether any server responded at the address
+    record Failed(Address address, String reason, boolean isThere) implements StatusResult {}
+}

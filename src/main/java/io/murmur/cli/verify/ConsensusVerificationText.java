@@ -1,0 +1,137 @@
+package io.murmur.cli.verify;
+
+import io.murmur.tool.TextTable;
+import io.murmur.server.http.status.ConsensusVerification;
+import io.murmur.server.http.status.Verification;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Formats one section of the output of `murmur verify`: the section for `raft` namespaces or the one for `paxos`
+/// namespaces.
+record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
+
+    private static final int PARTITIONS_MAX = 20;
+    private static final String COMPARED = "compared";
+
+    /// Returns a formatter for each section that the verification contains.
+    static List<ConsensusVerificationText> of(Verification found) {
+        List<ConsensusVerificationText> sections = new ArrayList<>();
+        if (found.led() != null) {
+            sections.add(new ConsensusVerificationText(found.led(), false));
+        }
+        if (found.paxos() != null) {
+            sections.add(new ConsensusVerificationText(found.paxos(), true));
+        }
+        return sections;
+    }
+
+    /// Returns the number of partitions with each verdict, and the reasons why replicas could not be compared.
+    ///
+    /// @param read whether rows were compared
+    String summary(boolean read) {
+        List<String> counts = new ArrayList<>();
+        led.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
+        int partitions =
+                led.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
+        String quick =
+                isPaxos ? "only checked whether replicas vote, no rows" : "only log positions compared, no rows";
+        String compared = read ? led.rows() + " rows compared" : quick;
+        StringBuilder text = new StringBuilder((isPaxos ? "paxos namespaces: " : "namespaces with a leader: ")
+                + partitions
+                + (partitions == 1 ? " partition, " : " partitions, ") + compared + "; " + String.join(", ", counts)
+                + "\n");
+        Map<String, Integer> obstacles = new TreeMap<>();
+        for (ConsensusVerification.Partition partition : led.partitions()) {
+            for (ConsensusVerification.Replica replica : partition.replicas()) {
+                if (!replica.state().equals(COMPARED)) {
+                    obstacles.merge(replica.name() + " " + describeState(replica.state()), 1, Integer::sum);
+                }
+            }
+            if (!partition.finished()) {
+                obstacles.merge("there was not enough time", 1, Integer::sum);
+            }
+        }
+        obstacles.forEach((what, count) -> text.append("  ")
+                .append(what)
+                .append(count == 1 ? ", in 1 partition\n" : ", in " + count + " partitions\n"));
+        return text.toString();
+    }
+
+    private String describeState(String state) {
+        return switch (state) {
+            case "silent" -> "did not answer";
+            case "without leader" -> "knows no leader: too few replicas reach each other";
+            case "behind" -> "lacks log entries that others have";
+            case "fetching" -> "still fetches rows from the " + (isPaxos ? "other replicas" : "leader");
+            case "unreadable" -> "cannot read all its rows";
+            default -> "is " + state;
+        };
+    }
+
+    /// Lists the partitions in which keys differ between replicas.
+    String details() {
+        StringBuilder text = new StringBuilder();
+        List<ConsensusVerification.Partition> shown = led.partitions().stream()
+                .filter(partition -> !partition.keys().isEmpty())
+                .toList();
+        shown.stream().limit(PARTITIONS_MAX).forEach(partition -> text.append(details(partition)));
+        int left = shown.size() - PARTITIONS_MAX;
+        String kind = isPaxos ? "of paxos namespaces" : "with a leader";
+        return left > 0 ? text + "\nand " + left + " more " + kind + ": --json shows all\n" : text.toString();
+    }
+
+    private String details(ConsensusVerification.Partition partition) {
+        TextTable replicas = new TextTable();
+        int columns = isPaxos ? 2 : 3;
+        replicas.row(List.of("  replica", "state", "log entry").subList(0, columns));
+        partition
+                .replicas()
+                .forEach(replica ->
+                        replicas.row(List.of("  " + replica.name(), replica.state(), Long.toString(replica.entry()))
+                                .subList(0, columns)));
+        StringBuilder text = new StringBuilder("\nnamespace " + partition.namespace() + ", partition "
+                + partition.partition() + ": " + partition.verdict() + "\n" + replicas.text());
+        String source = isPaxos ? " of version " : " of entry ";
+        for (ConsensusVerification.Key key : partition.keys()) {
+            List<String> held = new ArrayList<>();
+            for (ConsensusVerification.Replica replica : partition.replicas()) {
+                ConsensusVerification.Row row = key.held().get(replica.name());
+                if (replica.state().equals(COMPARED)) {
+                    held.add(replica.name() + (row == null ? " -" : " " + row.digest() + source + row.entry()));
+                }
+            }
+            text.append("  key \"")
+                    .append(key.key())
+                    .append("\": ")
+                    .append(String.join(", ", held))
+                    .append('\n');
+        }
+        return text.toString();
+    }
+
+    /// Returns advice for the operator about the overall `verdict`. Returns null if no partition of this section
+    /// has that verdict, or if the general advice is enough.
+    @Nullable
+    String conclusion(String verdict) {
+        if (!led.byVerdict().containsKey(verdict)) {
+            return null;
+        }
+        return switch (verdict) {
+            case Verification.AGREED, Verification.INCOMPLETE -> null;
+            case "damaged" ->
+                "Some rows cannot be read. The node named above fetches them again once the other replicas are up"
+                + " and intact. Its log says what it is waiting for.";
+            default ->
+                isPaxos
+                        ? "Replicas of paxos namespaces differ. They repair each other, which can take a minute or"
+                                + " two: verify again. If the same keys still differ, please report it."
+                        : "Replicas that follow a leader differ, and this is not repaired automatically:"
+ + " please report it. While the other nodes are up: stop the node that is wrong, move"
+ + " the directory partitions out of its data directory, and start it. It fetches the"
+ + " rows from the others.";
+        };
+    }
+}

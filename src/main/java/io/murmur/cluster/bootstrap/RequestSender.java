@@ -1,0 +1,10 @@
+package io.murmur.cluster.bootstrap;
+
+import io.murmur.cluster.bootstrap.message.Introduction;
+
+/// The identity and address with which this process sends bootstrap requests.
+///
+/// @param self the identity, including the id of the data directory
+/// @param replyTo the address for replies, as in
+///     [io.murmur.cluster.bootstrap.message.BootstrapMessage.Question#replyTo]
+public record RequestSender(Introduction self, String replyTo) {}

@@ -1,0 +1,117 @@
+package io.murmur.cluster.ring;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+
+/// Computes a minimum-cost maximum flow through a network, for [Placement]. Mutable, and used only once.
+///
+/// It finds the cheapest remaining augmenting path, and then saturates all paths of that cost (the primal-dual
+/// method). Placements have few different costs, so a few such rounds are enough.
+final class MinCostFlow {
+
+    private static final int NONE = -1;
+    private static final int UNREACHED = Integer.MAX_VALUE;
+
+    /// The first edge of each vertex. The edges of a vertex form a linked list, newest first. Edge `e ^ 1` is the
+    /// reverse (residual) edge of `e`.
+    private final int[] firstEdge;
+    private final int[] nextEdge;
+    private final int[] target;
+    private final int[] residual;
+    private final int[] cost;
+    private int edges;
+
+    /// The cost of the cheapest path to each vertex. `depth` has the number of edges on that path.
+    private final int[] distance;
+    private final int[] depth;
+
+    MinCostFlow(int vertices, int edgesMax) {
+        this.firstEdge = new int[vertices];
+        this.distance = new int[vertices];
+        this.depth = new int[vertices];
+        this.nextEdge = new int[2 * edgesMax];
+        this.target = new int[2 * edgesMax];
+        this.residual = new int[2 * edgesMax];
+        this.cost = new int[2 * edgesMax];
+        Arrays.fill(firstEdge, NONE);
+    }
+
+    /// Adds an edge, and returns its number. Among paths of equal cost, those through later edges are used first.
+    int add(int from, int to, int capacity, int costOfUnit) {
+        link(from, to, capacity, costOfUnit);
+        link(to, from, 0, -costOfUnit);
+        return edges - 2;
+    }
+
+    private void link(int from, int to, int capacity, int costOfUnit) {
+        nextEdge[edges] = firstEdge[from];
+        target[edges] = to;
+        residual[edges] = capacity;
+        cost[edges] = costOfUnit;
+        firstEdge[from] = edges++;
+    }
+
+    boolean carries(int edge) {
+        return residual[edge ^ 1] > 0;
+    }
+
+    /// Sends the maximum flow from `source` to `sink`, and returns its amount.
+    int fill(int source, int sink) {
+        int flow = 0;
+        while (findPaths(source, sink)) {
+            int[] untried = firstEdge.clone();
+            while (sendOne(source, sink, untried)) {
+                flow++;
+            }
+        }
+        return flow;
+    }
+
+    /// Finds the cheapest paths from `source`, and returns whether one reaches `sink`. Uses Bellman-Ford, because
+    /// reverse edges have negative costs.
+    private boolean findPaths(int source, int sink) {
+        Arrays.fill(distance, UNREACHED);
+        distance[source] = 0;
+        boolean[] isQueued = new boolean[distance.length];
+        ArrayDeque<Integer> queue = new ArrayDeque<>();
+        for (Integer from = source; from != null; from = queue.poll()) {
+            isQueued[from] = false;
+            for (int edge = firstEdge[from]; edge != NONE; edge = nextEdge[edge]) {
+                if (residual[edge] > 0 && improves(from, edge) && !isQueued[target[edge]]) {
+                    isQueued[target[edge]] = true;
+                    queue.add(target[edge]);
+                }
+            }
+        }
+        return distance[sink] != UNREACHED;
+    }
+
+    private boolean improves(int from, int edge) {
+        int to = target[edge];
+        int through = distance[from] + cost[edge];
+        boolean isBetter = through < distance[to] || (through == distance[to] && depth[from] + 1 < depth[to]);
+        if (isBetter) {
+            distance[to] = through;
+            depth[to] = depth[from] + 1;
+        }
+        return isBetter;
+    }
+
+    private boolean sendOne(int from, int sink, int[] untried) {
+        if (from == sink) {
+            return true;
+        }
+        for (; untried[from] != NONE; untried[from] = nextEdge[untried[from]]) {
+            int edge = untried[from];
+            int to = target[edge];
+            boolean isOnPath =
+                    residual[edge] > 0 && distance[to] == distance[from] + cost[edge] && depth[to] == depth[from] + 1;
+            if (isOnPath && sendOne(to, sink, untried)) {
+                residual[edge]--;
+                residual[edge ^ 1]++;
+                return true;
+            }
+        }
+        return false;
+    }
+}

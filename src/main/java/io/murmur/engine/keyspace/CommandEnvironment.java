@@ -1,0 +1,119 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.machine.Key;
+import io.murmur.resp.Request;
+
+/// Gives commands information about their partition and the cluster, such as which keys belong to the partition and
+/// which features all nodes support.
+public interface CommandEnvironment {
+    /// An environment in which one partition holds all keys, and there are no subscribers.
+    CommandEnvironment STANDALONE = new CommandEnvironment() {};
+
+    /// Returns whether a key belongs to this partition. The engine must check this, because scripts and `SORT` can
+    /// name keys that the server has not routed.
+    default boolean holds(Key key) {
+        return true;
+    }
+
+    /// Returns whether the namespace of this partition supports cross-group transactions.
+    default boolean commitsAcrossGroups() {
+        return false;
+    }
+
+    /// Returns whether a key is in the namespace of this partition, and that namespace supports cross-group
+    /// transactions. Used for error messages.
+    default boolean commitsWith(Key key) {
+        return false;
+    }
+
+    /// Returns whether a key is temporarily unavailable, because its namespace is being added or is changing its
+    /// protocol.
+    default boolean isReserved(Key key) {
+        return false;
+    }
+
+    /// Returns the name of a key's namespace, for error messages.
+    default String namespaceOf(Key key) {
+        return "default";
+    }
+
+    /// Returns whether this partition holds all keys of one namespace whose names begin with `prefix`.
+    default boolean holdsAllWith(Key prefix) {
+        return true;
+    }
+
+    /// Returns whether the cluster has other namespaces than the namespace of this partition.
+    default boolean hasOtherNamespaces() {
+        return false;
+    }
+
+    /// Returns the number of usable databases. It is 1 until numbered databases are enabled.
+    default int databases() {
+        return Key.DATABASES;
+    }
+
+    /// Returns whether a class of keyspace events is enabled.
+    default boolean wantsEvents(char kind) {
+        return false;
+    }
+
+    /// Reports that a row has changed, so that clients drop the key from their caches.
+    ///
+    /// @param writer the [Client#writer] that was the only cause of the change, or 0
+    default void changed(Key key, long writer) {}
+
+    /// Returns whether the lookups of a command count as keyspace hits and misses.
+    default boolean countsLookups(Request command) {
+        return false;
+    }
+
+    /// Records the [Lookups] of a completed command, transaction or script.
+    default void counted(int hits, int misses, int expired) {}
+
+    /// Returns whether the partition's time may move back to the time of the clocks, after the clocks were ahead.
+    default boolean mayTurnTimeBack() {
+        return false;
+    }
+
+    /// Returns whether all nodes can read a string that is split into chunks.
+    default boolean maySplitStrings() {
+        return false;
+    }
+
+    /// Returns whether all nodes can read collection pages that contain count corrections.
+    default boolean mayCorrectCounts() {
+        return false;
+    }
+
+    /// Returns whether replies to other nodes may report how long their commands were queued at the leader.
+    default boolean reportsQueueTime() {
+        return false;
+    }
+
+    /// Returns whether all nodes support locks and fencing tokens.
+    default boolean hasLocks() {
+        return true;
+    }
+
+    /// Returns whether all nodes can read a hash whose fields expire.
+    default boolean mayExpireFields() {
+        return true;
+    }
+
+    /// Returns whether the group may have rows of cross-group transactions, even if its namespace allows no new
+    /// ones.
+    default boolean mayShareTransactions() {
+        return false;
+    }
+
+    /// Returns whether all nodes support the steps that give a cross-group transaction a single time, and the steps
+    /// of a flush.
+    default boolean hasTransactionTime() {
+        return true;
+    }
+
+    /// Returns the number of subscribers that would receive a message on a channel.
+    default long receivers(byte[] channel, boolean isSharded) {
+        return 0;
+    }
+}

@@ -1,0 +1,45 @@
+package io.murmur.lab.proxy;
+
+import io.murmur.machine.NodeId;
+import io.murmur.wire.FrameOutline;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Identifies the node that sent a message. All connections come from the loopback address, so the sender can be
+/// determined only from the content. Thread-safe.
+///
+/// Each heartbeat contains the link port of its sender. From a heartbeat, this class learns which node has the
+/// sender's node id and Pekko process id. Later frames and Pekko envelopes are identified by those ids.
+final class Senders {
+
+    static final int UNKNOWN = -1;
+
+    private final List<Integer> linkPorts;
+    private final Map<NodeId, Integer> byId = new ConcurrentHashMap<>();
+    private final Map<Long, Integer> byProcess = new ConcurrentHashMap<>();
+
+    /// @param linkPorts the link port of each node, by node index
+    Senders(List<Integer> linkPorts) {
+        this.linkPorts = List.copyOf(linkPorts);
+    }
+
+    /// Returns the index of the sending node, or [#UNKNOWN].
+    int identify(@Nullable FrameOutline frame, @Nullable Long process) {
+        int sender = frame == null ? UNKNOWN : senderOf(frame);
+        if (process == null) {
+            return sender;
+        } else if (sender != UNKNOWN) {
+            byProcess.put(process, sender);
+        }
+        return byProcess.getOrDefault(process, UNKNOWN);
+    }
+
+    private int senderOf(FrameOutline frame) {
+        if (linkPorts.contains(frame.linkPort())) {
+            byId.put(frame.sender(), linkPorts.indexOf(frame.linkPort()));
+        }
+        return byId.getOrDefault(frame.sender(), UNKNOWN);
+    }
+}

@@ -1,0 +1,123 @@
+package io.murmur.log;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The [LogDisk] of production: a directory of the real file system.
+final class LogDirectory implements LogDisk {
+
+    private final Path directory;
+
+    /// Creates `directory` if it does not exist.
+    LogDirectory(Path directory) throws IOException {
+        this.directory = directory;
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+            syncDirectory(directory.toAbsolutePath().getParent());
+        }
+    }
+
+    @Override
+    public List<String> names() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    @Override
+    public File open(String name) throws IOException {
+        Path path = directory.resolve(name);
+        return new OpenFile(
+                path,
+                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Files.delete(directory.resolve(name));
+    }
+
+    @Override
+    public void sync() throws IOException {
+        syncDirectory(directory);
+    }
+
+    private static void syncDirectory(@Nullable Path directory) throws IOException {
+        if (directory == null) {
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public String pathOf(String name) {
+        return directory.resolve(name).toString();
+    }
+
+    private record OpenFile(Path path, FileChannel channel) implements File {
+
+        @Override
+        public long size() throws IOException {
+            return channel.size();
+        }
+
+        @Override
+        public void read(ByteBuffer into, long at) throws IOException {
+            long from = at - into.position();
+            int read = 0;
+            try {
+                while (read >= 0 && into.hasRemaining()) {
+                    read = channel.read(into, from + into.position());
+                }
+            } catch (IOException cause) {
+                throw failed("cannot read", cause);
+            }
+        }
+
+        @Override
+        public void write(ByteBuffer from, long at) throws IOException {
+            long start = at - from.position();
+            try {
+                while (from.hasRemaining()) {
+                    channel.write(from, start + from.position());
+                }
+            } catch (IOException cause) {
+                throw failed("cannot write", cause);
+            }
+        }
+
+        @Override
+        public void sync() throws IOException {
+            try {
+                channel.force(false);
+            } catch (IOException cause) {
+                throw failed("cannot sync", cause);
+            }
+        }
+
+        /// Adds the path of the file to an error, because Java's own message lacks it.
+        private IOException failed(String what, IOException cause) {
+            return new IOException(what + " " + path + ": " + cause.getMessage(), cause);
+        }
+
+        @Override
+        public void close() throws IOException {
+            channel.close();
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.murmur.node;
+
+import io.murmur.bytes.SlotHash;
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.WorkLimits;
+import io.murmur.engine.lock.LockCommands;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
+import io.murmur.pubsub.Broker;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Request;
+import io.murmur.script.ScriptCommands;
+import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.server.redis.statistics.LookupCommands;
+import io.murmur.shard.GroupPlan;
+import io.murmur.shard.ShardContext;
+import io.murmur.tracking.Tracking;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// Gives the shard access to the rest of the node while it executes commands of `raft` and `paxos` namespaces. This
+/// covers scripts, locks, subscribers, client tracking, feature levels, and the mapping of keys to groups.
+///
+/// @param hasDatabases whether numbered databases are switched on
+/// @param mayTurnTimeBack see [CommandEnvironment#mayTurnTimeBack]
+/// @param lookups the commands whose hits and misses are added to `keys`
+public record ConsensusContext(
+        Supplier<GroupPlan> plan,
+        Broker broker,
+        Tracking tracking,
+        CommandTable table,
+        WorkLimits limits,
+        BooleanSupplier hasDatabases,
+        BooleanSupplier mayTurnTimeBack,
+        CommonFeatures features,
+        LookupCommands lookups,
+        KeyStatistics keys)
+        implements ShardContext {
+    @Override
+    public Engine.Extension extension() {
+        ScriptCommands scripts = new ScriptCommands(table, limits);
+        return (commands, engine) -> {
+            scripts.addTo(commands, engine);
+            new LockCommands(table, Safeguards.ALL).addTo(commands, engine);
+        };
+    }
+
+    @Override
+    public CommandEnvironment surroundingsOf(GroupId group) {
+        return new CommandEnvironment() {
+            @Override
+            public boolean holds(Key key) {
+                return group.equals(plan.get().groupOf(key)) && !plan.get().isReserved(key);
+            }
+
+            @Override
+            public boolean commitsAcrossGroups() {
+                return plan.get().namespaceOf(group).commit() != CommitProtocol.OFF;
+            }
+
+            @Override
+            public boolean commitsWith(Key key) {
+                return commitsAcrossGroups()
+                        && plan.get().namespaceOf(group).equals(plan.get().namespaceOf(key));
+            }
+
+            @Override
+            public boolean isReserved(Key key) {
+                return plan.get().isReserved(key);
+            }
+
+            @Override
+            public String namespaceOf(Key key) {
+                return plan.get().namespaceOf(key).name();
+            }
+
+            @Override
+            public boolean holdsAllWith(Key prefix) {
+                return holds(prefix) && (plan.get().isTogether(group) || SlotHash.hasTag(prefix.bytes()));
+            }
+
+            @Override
+            public boolean hasOtherNamespaces() {
+                return plan.get().hasNamed();
+            }
+
+            @Override
+            public int databases() {
+                return hasDatabases.getAsBoolean() ? Key.DATABASES : 1;
+            }
+
+            @Override
+            public boolean wantsEvents(char kind) {
+                return broker.wantsEvents(kind);
+            }
+
+            @Override
+            public void changed(Key key, long writer) {
+                tracking.changed(key, writer);
+            }
+
+            @Override
+            public boolean countsLookups(Request command) {
+                return lookups.includes(command);
+            }
+
+            @Override
+            public void counted(int hits, int misses, int expired) {
+                keys.hits().add(hits);
+                keys.misses().add(misses);
+                keys.expired().add(expired);
+            }
+
+            @Override
+            public boolean mayTurnTimeBack() {
+                return mayTurnTimeBack.getAsBoolean();
+            }
+
+            @Override
+            public boolean maySplitStrings() {
+                return features.has(Feature.SPLIT_STRINGS);
+            }
+
+            @Override
+            public boolean mayCorrectCounts() {
+                return features.has(Feature.COUNT_CORRECTIONS);
+            }
+
+            @Override
+            public boolean reportsQueueTime() {
+                return features.has(Feature.QUEUE_TIME);
+            }
+
+            @Override
+            public boolean mayExpireFields() {
+                return features.has(Feature.FIELD_EXPIRY);
+            }
+
+            @Override
+            public boolean hasTransactionTime() {
+                return features.has(Feature.TRANSACTION_TIME);
+            }
+
+            @Override
+            public boolean hasLocks() {
+                return features.has(Feature.LOCKS);
+            }
+
+            @Override
+            public boolean mayShareTransactions() {
+                return !plan.get().isTogether(group);
+            }
+
+            @Override
+            public long receivers(byte[] channel, boolean isSharded) {
+                return broker.receivers(channel, isSharded);
+            }
+        };
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+        return plan.get().nodes();
+    }
+
+    @Override
+    public void deliver(Notice notice) {
+        switch (notice) {
+            case Notice.Published(var channel, var payload, var isSharded) ->
+                broker.deliverHere(channel.bytes(), payload.bytes(), isSharded);
+            case Notice.KeyEvent(var kind, var event, var key) -> broker.keyEventHere(kind, event, key);
+        }
+    }
+}

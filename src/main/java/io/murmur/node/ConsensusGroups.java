@@ -1,0 +1,528 @@
+package io.murmur.node;
+
+import io.murmur.access.Users;
+import io.murmur.actor.Outbox;
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.namespace.NamespaceKind;
+import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.consensus.audit.ShownKey;
+import io.murmur.consensus.commit.Resolution;
+import io.murmur.consensus.group.CallerSettings;
+import io.murmur.consensus.group.FlushStep;
+import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.paxos.PaxosNode;
+import io.murmur.consensus.paxos.PaxosSettings;
+import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.engine.keys.KeyCommands;
+import io.murmur.engine.keys.ListingCommands;
+import io.murmur.leaderless.audit.AuditRefused;
+import io.murmur.leaderless.operation.message.ShardFrame;
+import io.murmur.link.LinkThread;
+import io.murmur.log.LogSettings;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.watch.ShardWatch;
+import io.murmur.pubsub.Broker;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTable;
+import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.server.redis.statistics.LookupCommands;
+import io.murmur.shard.Audits;
+import io.murmur.shard.ClientCommands;
+import io.murmur.shard.GroupPlan;
+import io.murmur.shard.GroupProtocol;
+import io.murmur.shard.NodeDisk;
+import io.murmur.shard.Shard;
+import io.murmur.shard.ShardDirectory;
+import io.murmur.shard.ShardLinks;
+import io.murmur.shard.ShardLoop;
+import io.murmur.shard.ShardSettings;
+import io.murmur.shard.ShardStatistics;
+import io.murmur.shard.ShardDependencies;
+import io.murmur.shard.ShardView;
+import io.murmur.shard.paxos.PaxosProtocol;
+import io.murmur.shard.paxos.PaxosStatistics;
+import io.murmur.shard.raft.RaftNames;
+import io.murmur.shard.raft.RaftProtocol;
+import io.murmur.shard.raft.RaftStatistics;
+import io.murmur.storage.DataDirectory;
+import io.murmur.storage.DurableFile;
+import io.murmur.storage.failure.FileErrors;
+import io.murmur.storage.rocks.StorageCounters;
+import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rows.RowScrub;
+import io.murmur.tracking.Tracking;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Owns the [Shard], which runs this node's groups of `raft` and `paxos` namespaces. This class opens the shard,
+/// supplies its threads, files and network access, and passes calls from other threads to the shard's thread. The
+/// Redis server submits client commands through [#commands]. [ConsensusModel] makes most other calls. Thread-safe.
+final class ConsensusGroups implements AutoCloseable {
+
+    private static final byte FORMAT = 1;
+
+    private static final int RESEND_MILLIS = 200;
+    private static final int TIMEOUT_MILLIS = 1_000;
+    private static final int APPEND_BYTES_MAX = 128 << 10;
+    private static final int UNANSWERED_MAX = 1_000;
+    private static final int PAUSE_MILLIS = 10;
+    private static final long SEGMENT_BYTES = 64L << 20;
+    private static final int CHECKPOINT_MILLIS = 1_000;
+    /// Changes that are in the log but not yet checkpointed may use the heap size divided by this number.
+    private static final int DIRTY_HEAP_DIVISOR = 16;
+    /// Log entries that followers still lack may use the heap size divided by this number, for all groups together.
+    private static final int LAG_HEAP_DIVISOR = 32;
+    private static final int READERS = 8;
+    private static final long EXTRA_CACHE_BYTES = 32L << 20;
+    private static final long ROW_BUFFER_BYTES = 32L << 20;
+    /// The space that a message reserves for everything other than the changes of a command.
+    private static final long MESSAGE_OVERHEAD_BYTES = 4L << 20;
+    private static final int IN_FLIGHT_MAX = 65_536;
+    /// The limit for the total size of commands in flight. It is enough to keep all replicas busy. A higher limit
+    /// would only make each large value wait longer.
+    private static final long IN_FLIGHT_BYTES = 4L << 20;
+    private static final long CLOSE_SECONDS = 10;
+    /// The shard counts as stuck when it has made no progress for the time limit of a command plus this margin.
+    private static final long STUCK_MARGIN_MILLIS = 10_000;
+
+    /// The commands that may write although they do not have the `write` flag.
+    private static final List<String> MAY_WRITE = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE", "KV.FENCE");
+
+    private final BooleanSupplier isConfirmed;
+    private final LinkThread thread;
+    private final ScheduledExecutorService loop;
+    private final ExecutorService background = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("murmur-checkpointer").daemon(true).factory());
+    private final ExecutorService files = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("murmur-log-files").daemon(true).factory());
+    private final ExecutorService readers = Executors.newFixedThreadPool(
+            READERS,
+            Thread.ofPlatform().name("murmur-row-reader-", 0).daemon(true).factory());
+    private final ClientCommands commands;
+    private final RaftStatistics raftStatistics = new RaftStatistics();
+    private final PaxosStatistics paxosStatistics = new PaxosStatistics();
+    private final Map<NodeId, String> nodeNames = new ConcurrentHashMap<>();
+    /// The groups as the shard sees them. A new plan is stored here before the shard is opened or updated.
+    private volatile GroupPlan plan;
+
+    /// The groups as clients see them. A new plan is stored here only when the shard is open.
+    private volatile GroupPlan clientPlan;
+    private volatile @Nullable Shard shard;
+    private volatile @Nullable RowScrub scrub;
+    private volatile @Nullable ShardWatch watch;
+    private volatile @Nullable BusyLinks busyLinks;
+
+    /// @param isConfirmed whether another node has confirmed that this process is the only one of its node
+    ConsensusGroups(GroupPlan plan, LinkThread thread, BooleanSupplier isConfirmed) {
+        this.plan = plan;
+        this.clientPlan = plan;
+        this.thread = thread;
+        this.loop = thread.executor();
+        this.commands = new ClientCommands(loop, new ClientCommands.Limits(IN_FLIGHT_MAX, IN_FLIGHT_BYTES));
+        this.isConfirmed = isConfirmed;
+    }
+
+    /// The other components of the node that the shard depends on.
+    ///
+    /// @param outbox an outbox that only the shard's thread uses
+    /// @param rolledBack stops the node because its data directory is an outdated copy
+    record Dependencies(
+            Outbox outbox,
+            BusyLinks busyLinks,
+            Broker broker,
+            Tracking tracking,
+            KeyStatistics keys,
+            Predicate<NodeId> isReachable,
+            BooleanSupplier hasDatabases,
+            BooleanSupplier mayTurnTimeBack,
+            CommonFeatures features,
+            LongSupplier wallMillis,
+            Consumer<String> fatal,
+            Consumer<String> rolledBack) {}
+
+    /// Switches to the groups of a new plan. The first plan that has groups opens the shard, which reads its files
+    /// from disk. Must be called by one thread at a time.
+    void follow(GroupPlan next, NodeSettings settings, DataDirectory data, Dependencies dependencies) throws IOException {
+        plan = next;
+        Shard opened = shard;
+        if (opened != null) {
+            ShardSettings changed = settingsOf(settings, data);
+            boolean hasLostData = data.isRebuilding();
+            loop.execute(() -> opened.follow(next.replicas(), changed, hasLostData));
+        } else if (!next.isEmpty() || data.file(RowFiles.MARK).read() != null) {
+            // The files of earlier groups are opened even if no group is left. Opening them records a restore from a
+            // backup now. Otherwise that restore would later suspend the replicas of a namespace that changes to
+            // `raft`.
+            open(settings, data, dependencies);
+        }
+        clientPlan = next;
+    }
+
+    /// Returns those of the given partitions in which this node has caught up in all groups. For the remaining
+    /// groups, it asks the leaders, so that a later call sees the progress.
+    ///
+    /// @param epochsByPartition the partitions to check, each with its epoch
+    Set<Integer> caughtUp(Map<Integer, Long> epochsByPartition) {
+        Shard opened = shard;
+        Set<Integer> done = new TreeSet<>(epochsByPartition.keySet());
+        List<GroupId> open = new ArrayList<>();
+        epochsByPartition.forEach((partition, epoch) -> {
+            for (GroupId group : plan.at(partition)) {
+                if (opened == null || !opened.hasCaughtUp(group, epoch)) {
+                    done.remove(partition);
+                    open.add(group);
+                }
+            }
+        });
+        if (opened != null && !open.isEmpty()) {
+            loop.execute(() -> opened.catchUp(open));
+        }
+        return done;
+    }
+
+    private void open(NodeSettings settings, DataDirectory data, Dependencies dependencies) throws IOException {
+        Path partitionsPath = data.folder().resolve(RowFiles.PARTITIONS);
+        DurableFile mark = data.file(RowFiles.MARK);
+        // If the marker exists but the group files are gone, this node may have cast votes that it has forgotten.
+        boolean isFirstStart = mark.read() == null;
+        NodeDisk disk =
+                new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
+        CommandTable table = Users.readCommands();
+        ShardDirectory directory = new ShardDirectory(partitionsPath);
+        raftStatistics.setLogDirectory(directory.log());
+        StorageCounters commits = data.counters();
+        ShardDependencies shardDependencies = new ShardDependencies(
+                data.identity().node(),
+                plan.replicas(),
+                view -> protocolsOf(view, table),
+                disk,
+                linksOf(dependencies),
+                commands,
+                new ConsensusContext(
+                        () -> plan,
+                        dependencies.broker(),
+                        dependencies.tracking(),
+                        table,
+                        settings.commands(),
+                        dependencies.hasDatabases(),
+                        dependencies.mayTurnTimeBack(),
+                        dependencies.features(),
+                        new LookupCommands(table),
+                        dependencies.keys()),
+                ShardLoop.of(loop),
+                background,
+                readers,
+                dependencies.wallMillis(),
+                (groups, bytes, nanos) -> {
+                    raftStatistics.synced(nanos);
+                    commits.committed(groups, bytes, true, nanos);
+                },
+                dependencies.fatal(),
+                dependencies.rolledBack());
+        Shard opened;
+        try {
+            opened = new Shard(directory, settingsOf(settings, data), shardDependencies);
+        } catch (IOException damaged) {
+            if (FileErrors.isDiskFull(damaged)) {
+                throw new IOException(
+                        damaged.getMessage() + ". Free space on the disk of " + partitionsPath + ", and start the node again",
+                        damaged);
+            }
+            throw new IOException(
+                    damaged.getMessage() + ". If a majority of the other nodes has intact data, move " + partitionsPath
+                    + " away. This node then fetches its data from the other nodes",
+                    damaged);
+        }
+        if (isFirstStart) {
+            mark.write(new byte[] {FORMAT});
+        }
+        RowScrub rowScrub = new RowScrub(settings.scrub());
+        loop.execute(() -> opened.watchDisk(
+                rowScrub,
+                data::room,
+                command -> command.is(0, KeyCommands.FLUSH_KEY)
+                        || command.is(0, ListingCommands.FLUSH_PAGE)
+                        || command.is(0, FlushStep.COMMAND)
+                        || isWrite(table.find(command.at(0)))));
+        CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
+        busyLinks = dependencies.busyLinks();
+        watch = new ShardWatch(
+                loop, opened::isWaitingForDisk, settings.commands().millis() + STUCK_MARGIN_MILLIS, dependencies.busyLinks());
+        data.reclaimer().add(opened::reclaim, opened::hasManyDeletions);
+        scrub = rowScrub;
+        shard = opened;
+        loop.execute(() -> commands.open(opened::call));
+    }
+
+    /// Creates the protocols that the shard runs. Each protocol gets a predicate that selects its groups.
+    private List<GroupProtocol> protocolsOf(ShardView view, CommandTable table) {
+        RaftNames names = new RaftNames(
+                group -> plan.namespaceOf(group).name(), node -> nodeNames.getOrDefault(node, node.toString()));
+        Predicate<GroupId> isRaft = group -> switch (plan.namespaceOf(group).kind()) {
+            case NamespaceKind.Raft _ -> true;
+            case NamespaceKind.Leaderless _, NamespaceKind.Paxos _ -> false;
+        };
+        return List.of(
+                new RaftProtocol(view, isRaft, raftStatistics, names),
+                new PaxosProtocol(
+                        view,
+                        group -> plan.namespaceOf(group).isPaxos(),
+                        new PaxosNode(table, PaxosSettings.DEFAULT),
+                        paxosStatistics));
+    }
+
+    private static boolean isWrite(@Nullable CommandFacts facts) {
+        return facts != null && (facts.flags().contains("write") || MAY_WRITE.contains(facts.name()));
+    }
+
+    private ShardSettings settingsOf(NodeSettings settings, DataDirectory data) {
+        return new ShardSettings(
+                new RaftSettings(
+                        RESEND_MILLIS,
+                        TIMEOUT_MILLIS,
+                        APPEND_BYTES_MAX,
+                        UNANSWERED_MAX,
+                        Runtime.getRuntime().maxMemory()
+                                / LAG_HEAP_DIVISOR
+                                / Math.max(1, plan.replicas().size()),
+                        Safeguards.ALL),
+                new CallerSettings(
+                        PAUSE_MILLIS, TIMEOUT_MILLIS, settings.commands().millis(), Safeguards.ALL),
+                new LogSettings(SEGMENT_BYTES, 1, 1, data::hasRoomFor, files, Safeguards.ALL),
+                settings.redis().valueBytesMax(),
+                Math.min(settings.transfer().messageBytesMax() - MESSAGE_OVERHEAD_BYTES, SEGMENT_BYTES / 2),
+                settings.commands().millis(),
+                CHECKPOINT_MILLIS,
+                Runtime.getRuntime().maxMemory() / DIRTY_HEAP_DIVISOR,
+                cacheBytesOf(settings.storage().cacheBytes()),
+                ROW_BUFFER_BYTES,
+                settings.exchange().bytesPerSecond());
+    }
+
+    /// Returns the size of the row cache for the configured size of the leaderless cache. A small size is used as it
+    /// is. A large size is reduced, because it was chosen for a machine that has no memory for a second cache of that
+    /// size.
+    private static long cacheBytesOf(long configured) {
+        return Math.min(configured, configured / 2 + EXTRA_CACHE_BYTES);
+    }
+
+    /// Creates the shard's connection to other nodes. The shard neither sends nor receives until another node has
+    /// confirmed this process. Before that, the process may be a copy of a running node, or its data may have been
+    /// rolled back.
+    private ShardLinks linksOf(Dependencies dependencies) {
+        return new ShardLinks() {
+            @Override
+            public void send(NodeId to, byte[] frame) {
+                if (isConfirmed.getAsBoolean()) {
+                    dependencies.outbox().send(to, new ShardFrame(Value.ofOwned(frame)));
+                    dependencies.outbox().flush();
+                }
+            }
+
+            @Override
+            public boolean isReachable(NodeId node) {
+                return isConfirmed.getAsBoolean() && dependencies.isReachable().test(node);
+            }
+        };
+    }
+
+    /// Notifies the shard that an operator has declared the data of all nodes lost, except for the given nodes.
+    void recover(Set<NodeId> survivors) {
+        loop.execute(() -> {
+            Shard opened = shard;
+            if (opened != null) {
+                opened.recover(survivors);
+            }
+        });
+    }
+
+    /// Notifies the shard that the recovery with the given surviving nodes has refilled this node.
+    void recovered(Set<NodeId> survivors) {
+        loop.execute(() -> {
+            Shard opened = shard;
+            if (opened != null) {
+                opened.recovered(survivors);
+            }
+        });
+    }
+
+    /// See [Shard#recoverSoleReplicas].
+    void recoverSoleReplicas() {
+        loop.execute(() -> {
+            Shard opened = shard;
+            if (opened != null) {
+                opened.recoverSoleReplicas();
+            }
+        });
+    }
+
+    /// Runs a query that the shard allows from any thread.
+    ///
+    /// @param fallback the result while the shard is not open
+    <T> T queryShard(Function<Shard, T> query, T fallback) {
+        Shard opened = shard;
+        return opened == null ? fallback : query.apply(opened);
+    }
+
+    /// See [Shard#startObstacle].
+    @Nullable
+    String startObstacle() {
+        Shard opened = shard;
+        return opened == null ? null : opened.startObstacle();
+    }
+
+    /// Returns the statistics of the shard, or null while the shard is not open.
+    @Nullable
+    ShardStatistics statistics() {
+        Shard opened = shard;
+        return opened == null ? null : opened.statistics();
+    }
+
+    /// Returns the scrub of the shard's rows, or null while the shard is not open.
+    @Nullable
+    RowScrub scrub() {
+        return scrub;
+    }
+
+    /// Returns the Raft statistics for metrics. They are empty while the shard is not open.
+    RaftStatistics raftStatistics() {
+        return raftStatistics;
+    }
+
+    /// Returns the Paxos statistics for metrics. They are empty while the shard is not open.
+    PaxosStatistics paxosStatistics() {
+        return paxosStatistics;
+    }
+
+    /// Sets the name under which a node appears in logs and metrics.
+    void name(NodeId node, String name) {
+        nodeNames.put(node, name);
+    }
+
+    /// Returns all node names that have been set since this process started.
+    Map<NodeId, String> names() {
+        return Map.copyOf(nodeNames);
+    }
+
+    /// See [Shard#resolve].
+    CompletionStage<Map<TransactionId, Resolution>> resolve(NodeId coordinator) {
+        Shard opened = shard;
+        if (opened == null) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        CompletableFuture<Map<TransactionId, Resolution>> done = new CompletableFuture<>();
+        loop.execute(() -> opened.resolve(coordinator, done::complete));
+        // Continue on another thread, so that the shard's thread does not write the HTTP response.
+        return done.thenApplyAsync(Map::copyOf, Thread::startVirtualThread);
+    }
+
+    /// See [Audits#compare].
+    CompletionStage<List<ComparedReplicas>> compare(List<GroupId> partitions, boolean checksRows, long ticket) {
+        return runAudit((audits, done) -> audits.compare(partitions, checksRows, ticket, done));
+    }
+
+    /// See [Audits#explain].
+    CompletionStage<ShownKey> explain(GroupId group, Key key, boolean isLocal) {
+        return this.<ShownKey>runAudit((audits, done) -> audits.explain(group, key, isLocal, done))
+                .thenApply(List::getFirst);
+    }
+
+    private <R> CompletionStage<List<R>> runAudit(BiConsumer<Audits, CompletableFuture<List<R>>> action) {
+        CompletableFuture<List<R>> done = new CompletableFuture<>();
+        loop.execute(() -> {
+            Shard opened = shard;
+            if (opened != null) {
+                opened.audit(audits -> action.accept(audits, done));
+            }
+        });
+        return done.exceptionallyCompose(
+                refused -> CompletableFuture.failedFuture(new AuditRefused(String.valueOf(refused.getMessage()))));
+    }
+
+    /// Passes a frame from another node's shard to this node's shard.
+    void receive(NodeId from, ShardFrame frame) {
+        BusyLinks links = busyLinks;
+        if (links != null) {
+            links.pauseIfSenderIsBusy(from, frame);
+        }
+        loop.execute(() -> {
+            Shard opened = shard;
+            if (opened != null && isConfirmed.getAsBoolean()) {
+                opened.receive(from, frame.content().bytes());
+            }
+        });
+    }
+
+    /// See [ShardWatch#stuck].
+    @Nullable
+    String stuck() {
+        ShardWatch watching = watch;
+        return watching == null ? null : watching.stuck();
+    }
+
+    /// Returns the shard's thread.
+    LinkThread thread() {
+        return thread;
+    }
+
+    /// Returns the groups as clients see them.
+    GroupPlan plan() {
+        return clientPlan;
+    }
+
+    ClientCommands commands() {
+        return commands;
+    }
+
+    /// Waits for the file operations in progress, and closes the files.
+    @Override
+    public void close() throws IOException {
+        ShardWatch watching = watch;
+        if (watching != null) {
+            watching.close();
+        }
+        Shard opened = shard;
+        if (opened != null) {
+            try {
+                loop.submit(() -> {
+                            opened.close();
+                            return true;
+                        })
+                        .get(CLOSE_SECONDS, TimeUnit.SECONDS);
+            } catch (ExecutionException | TimeoutException failed) {
+                throw new IOException("the files of raft and paxos namespaces could not be closed: " + failed, failed);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        background.close();
+        files.close();
+        readers.close();
+    }
+}

@@ -1,0 +1,196 @@
+package io.murmur.node.configuration;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigValue;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and validates the configuration values below one path.
+///
+/// If a value is invalid, this class records the problem and returns the default from `reference.conf` instead. One
+/// pass therefore finds all problems. The caller may use the results only if no problem was recorded.
+public final class ConfigReader {
+
+    private final Config config;
+    private final Config reference;
+    private final Problems problems;
+    private final String path;
+    private final String referencePath;
+
+    private ConfigReader(Config config, Config reference, Problems problems, String path, String referencePath) {
+        this.config = config;
+        this.reference = reference;
+        this.problems = problems;
+        this.path = path;
+        this.referencePath = referencePath;
+    }
+
+    /// Creates a reader for the root of `config`. The `reference` must have every key.
+    public static ConfigReader of(Config config, Config reference, Problems problems) {
+        return new ConfigReader(config, reference, problems, "", "");
+    }
+
+    /// Returns a reader for `block`, which is a path relative to this reader's path.
+    public ConfigReader at(String block) {
+        return at(block, block);
+    }
+
+    /// Returns a reader for `block` that takes its defaults from `referenceBlock` in `reference.conf`.
+    public ConfigReader at(String block, String referenceBlock) {
+        return new ConfigReader(config, reference, problems, join(path, block), join(referencePath, referenceBlock));
+    }
+
+    private static String join(String path, String key) {
+        return path.isEmpty() ? key : path + "." + key;
+    }
+
+    /// Returns the path below which this reader reads.
+    public String path() {
+        return path;
+    }
+
+    /// Returns the full path of a key.
+    public String pathOf(String key) {
+        return join(path, key);
+    }
+
+    /// Returns the names of the blocks below this path, in ascending order.
+    public List<String> blocks() {
+        return config.getObject(path).keySet().stream().sorted().toList();
+    }
+
+    public Problems problems() {
+        return problems;
+    }
+
+    /// Returns the configured value of a key, or null if the key has no value.
+    public @Nullable ConfigValue valueOf(String key) {
+        return config.hasPath(pathOf(key)) ? config.getValue(pathOf(key)) : null;
+    }
+
+    /// Returns whether a key is set explicitly, even if the value equals the default.
+    public boolean isSet(String key) {
+        String at = join(referencePath, key);
+        ConfigValue value = valueOf(key);
+        return value != null && !ConfigurationFile.isDefault(reference, at, value);
+    }
+
+    /// Returns the missing variable that the value of a key refers to, or null if there is none.
+    public @Nullable MissingVariable missingAt(String key) {
+        return problems.missingAt(pathOf(key));
+    }
+
+    /// Records that the value of a key is not allowed.
+    ///
+    /// @param allowed a description of the allowed values, which follows "it must be" in the message
+    public void refuse(String key, String allowed) {
+        problems.add(pathOf(key), valueOf(key), allowed);
+    }
+
+    public int integer(String key, int min, int max) {
+        String allowed = "a whole number from " + min + " to " + max;
+        return (int) read(key, allowed, ConfigReader::integerAt, value -> value >= min && value <= max)
+                .longValue();
+    }
+
+    /// Reads an integer, or a word that stands for an integer.
+    ///
+    /// @param meaning the integer that `word` stands for
+    public int integerOr(String word, int meaning, String key, int min, int max) {
+        String text = tryRead(Config::getString, key);
+        if (word.equals(text)) {
+            return meaning;
+        }
+        Long value = tryRead(ConfigReader::integerAt, key);
+        if (value == null || value < min || value > max) {
+            refuse(key, word + " or a whole number from " + min + " to " + max);
+            return meaning;
+        }
+        return value.intValue();
+    }
+
+    private static long integerAt(Config config, String at) {
+        Number number = config.getNumber(at);
+        if (number.doubleValue() != number.longValue()) {
+            throw new ConfigException.WrongType(config.getValue(at).origin(), at + " is not a whole number");
+        }
+        return number.longValue();
+    }
+
+    /// Reads a size in bytes.
+    public long size(String key, long min, long max) {
+        String allowed = "a size from " + Units.size(min) + " to " + Units.size(max) + ", such as 64 KiB";
+        return read(
+                key, allowed, (from, at) -> from.getMemorySize(at).toBytes(), value -> value >= min && value <= max);
+    }
+
+    /// Reads a duration in milliseconds.
+    public long millis(String key, long min, long max) {
+        String allowed =
+                "a duration from " + Units.duration(min) + " to " + Units.duration(max) + ", such as 250 ms or 5 s";
+        return read(key, allowed, (from, at) -> from.getDuration(at).toMillis(), value -> value >= min && value <= max);
+    }
+
+    /// Reads one of the keys of `words`, and returns the value that `words` has for it.
+    public <T> T choice(String key, Map<String, T> words) {
+        String allowed = "one of " + String.join(", ", words.keySet());
+        String word = read(key, allowed, Config::getString, words::containsKey);
+        T meaning = words.get(word);
+        if (meaning == null) {
+            throw new IllegalStateException("the reference says " + word + " for " + pathOf(key));
+        }
+        return meaning;
+    }
+
+    /// Reads a string that may be empty. Also returns an empty string if the value is invalid.
+    public String textOrEmpty(String key, String allowed) {
+        return "".equals(tryRead(Config::getString, key)) ? "" : text(key, allowed);
+    }
+
+    /// Reads a string that must be set and must not be blank. Returns an empty string if the value is invalid.
+    public String text(String key, String allowed) {
+        String text = tryRead(Config::getString, key);
+        if (text == null || text.isBlank()) {
+            refuse(key, allowed);
+            return "";
+        }
+        return text;
+    }
+
+    /// Reads a list of strings. Returns an empty list if the value is invalid.
+    public List<String> texts(String key, String allowed) {
+        List<String> texts = tryRead(Config::getStringList, key);
+        if (texts == null) {
+            refuse(key, allowed);
+            return List.of();
+        }
+        return List.copyOf(texts);
+    }
+
+    private <T> T read(String key, String allowed, Getter<T> getter, Predicate<T> isAllowed) {
+        T value = tryRead(getter, key);
+        if (value != null && isAllowed.test(value)) {
+            return value;
+        }
+        refuse(key, allowed);
+        return getter.get(reference, join(referencePath, key));
+    }
+
+    /// Returns the value of a key, or null if it is missing or has the wrong type.
+    private <T> @Nullable T tryRead(Getter<T> getter, String key) {
+        try {
+            return getter.get(config, pathOf(key));
+        } catch (ConfigException.Missing | ConfigException.WrongType | ConfigException.BadValue e) {
+            return null;
+        }
+    }
+
+    /// Reads the value at a path of a configuration.
+    @FunctionalInterface
+    private interface Getter<T> {
+        T get(Config config, String at);
+    }
+}

@@ -1,0 +1,201 @@
+package io.murmur.node.epochs;
+
+import io.murmur.actor.LocalIdentity;
+import io.murmur.actor.membership.EpochActor;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.message.EpochFrame;
+import io.murmur.cluster.features.LevelAnnouncement;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.consensus.steward.EpochFormat;
+import io.murmur.consensus.steward.EpochMessage;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
+import io.murmur.node.recovery.RecoveryState;
+import io.murmur.node.settings.ClusterSettings;
+import io.murmur.node.settings.NodeAddress;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.AddressBook;
+import io.murmur.node.transport.FrameGreeter;
+import io.murmur.wire.FrameHeader;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sends and receives messages about epochs. Until the node is a member, this class sends its requests to join and
+/// handles the replies. Afterwards it passes incoming messages to the [EpochActor]. Thread-safe.
+public final class EpochMessenger {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EpochMessenger.class);
+
+    /// How long a join request counts as recent. An empty node stops sending these requests when it takes the place
+    /// of a lost node, and then needs some time to restart.
+    private static final long ASKED_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    private final NodeSettings settings;
+    private final LocalIdentity identity;
+    private final FrameGreeter sender;
+    private final AddressBook addresses;
+    private final RecoveryState recoveries;
+    private final Map<NodeId, Long> storedBytes = new ConcurrentHashMap<>();
+    private volatile Consumer<FormedCluster> admitted = _ -> {};
+    private volatile @Nullable ActorRef<EpochActor.Command> actor;
+    private volatile String rejection = "";
+
+    /// The time of the last join request under the name of each member.
+    private final Map<String, Long> askedNanos = new ConcurrentHashMap<>();
+
+    private volatile BiConsumer<ClusterId, String> called = (_, _) -> {};
+
+    /// The address of the last member of another cluster that contacted this node, or null if none has.
+    private volatile @Nullable String caller;
+
+    /// The members whose configuration lists no other member, each with the boot number of the process that reported
+    /// this.
+    private final Map<NodeId, Long> namingOnlyThemselves = new ConcurrentHashMap<>();
+
+    public EpochMessenger(
+            NodeSettings settings,
+            LocalIdentity identity,
+            FrameGreeter sender,
+            AddressBook addresses,
+            RecoveryState recoveries) {
+        this.addresses = addresses;
+        this.settings = settings;
+        this.identity = identity;
+        this.sender = sender;
+        this.recoveries = recoveries;
+    }
+
+    /// Registers `listener` for the epochs that this node receives before it is a member.
+    public void whenAdmitted(Consumer<FormedCluster> listener) {
+        admitted = listener;
+    }
+
+    /// Registers `listener` for senders that are not known to belong to this node's cluster. The listener receives
+    /// the sender's cluster and address.
+    public void whenCalled(BiConsumer<ClusterId, String> listener) {
+        called = listener;
+    }
+
+    /// Starts to pass messages to the epoch actor, once the node is a member.
+    void open(ActorRef<EpochActor.Command> epochs) {
+        actor = epochs;
+    }
+
+    /// Asks the configured nodes to admit this node. Must be called periodically until the node is a member.
+    public void askToJoin() {
+        NodeAddress own = settings.place().address();
+        ClusterSettings cluster = settings.cluster();
+        var join = new EpochMessage.Join(own.name(), own.target(), cluster.joinToken(), cluster.joinsAtOnce());
+        cluster.addresses().stream().filter(other -> !other.equals(own)).forEach(other -> send(other.target(), join));
+        String address = caller;
+        if (address != null && !cluster.targets().containsValue(address)) {
+            // Send no token. A cluster that the configuration does not list may admit this node only as the
+            // replacement of a lost node.
+            send(address, new EpochMessage.Join(own.name(), own.target(), "", false));
+        }
+    }
+
+    /// Returns the reason for the last rejection of this node's join request, or an empty string if there was no
+    /// rejection.
+    public String rejection() {
+        return rejection;
+    }
+
+    void send(String address, EpochMessage message) {
+        sender.greet(address, frameOf(message), message instanceof EpochMessage.Join ? LevelAnnouncement.OF_APPLICANT : null);
+    }
+
+    void sendToFormerMember(String address, EpochMessage message) {
+        sender.sendToFormerMember(address, frameOf(message));
+    }
+
+    boolean hasAskedToJoinRecently(String name) {
+        Long asked = askedNanos.get(name);
+        return asked != null && System.nanoTime() - asked < ASKED_NANOS;
+    }
+
+    /// Returns whether the latest process of a member has reported that its configuration lists no other member.
+    boolean namesOnlyItself(NodeId node) {
+        return namingOnlyThemselves.containsKey(node);
+    }
+
+    static EpochFrame frameOf(EpochMessage message) {
+        return new EpochFrame(Value.ofOwned(EpochFormat.encode(message)));
+    }
+
+    /// Returns the approximate number of stored bytes that a member has reported, or 0 if it has reported none.
+    long storedBytes(NodeId node) {
+        return storedBytes.getOrDefault(node, 0L);
+    }
+
+    /// Handles a frame from another node.
+    public void receive(FrameHeader header, EpochFrame frame) {
+        try {
+            receive(header, EpochFormat.decode(frame.content().bytes()));
+        } catch (MalformedBytes malformed) {
+            LOG.debug("Dropped a malformed message about epochs: {}", malformed.getMessage());
+        }
+    }
+
+    private void receive(FrameHeader header, EpochMessage message) {
+        if (message instanceof EpochMessage.Known known && isCallOfOtherCluster(header, known)) {
+            caller = known.address();
+            called.accept(header.cluster(), known.address());
+        }
+        ActorRef<EpochActor.Command> epochs = actor;
+        if (epochs == null) {
+            if (message instanceof EpochMessage.Decided(var formed)) {
+                admitted.accept(formed);
+            } else if (message instanceof EpochMessage.Rejected(var reason)) {
+                rejection = reason;
+            }
+        } else if (isAccepted(header, message)) {
+            Peer from = header.sender();
+            if (message instanceof EpochMessage.Known known) {
+                storedBytes.put(from.node(), known.bytes());
+                namingOnlyThemselves.computeIfPresent(from.node(), (_, boot) -> boot == from.boot() ? boot : null);
+                addresses.heardFrom(from.node(), known.address(), System.nanoTime());
+            } else if (message instanceof EpochMessage.Join join
+                    && addresses.current().addressOf(join.name()).isPresent()) {
+                askedNanos.put(join.name(), System.nanoTime());
+            } else if (message instanceof EpochMessage.NamesOnlyItself) {
+                namingOnlyThemselves.put(from.node(), from.boot());
+            }
+            boolean isRelevant =
+                    !(message instanceof EpochMessage.Known known) || known.epoch() != identity.settingsVersion();
+            if (isRelevant) {
+                epochs.tell(new EpochActor.Command.Hear(header.sender().node(), message));
+            }
+        }
+    }
+
+    private boolean isCallOfOtherCluster(FrameHeader header, EpochMessage.Known known) {
+        return !header.cluster().equals(identity.cluster())
+                && !header.cluster().isNone()
+                && NodeAddress.parse("any=" + known.address()) != null;
+    }
+
+    /// Returns whether a message is valid and comes from an acceptable sender. A node whose data directory a recovery
+    /// has declared lost takes no part in decisions, but it may learn the decided epochs.
+    private boolean isAccepted(FrameHeader header, EpochMessage message) {
+        boolean isOurs = header.cluster().equals(identity.cluster());
+        return switch (message) {
+            case EpochMessage.Join join -> NodeAddress.parse(join.name() + "=" + join.address()) != null;
+            case EpochMessage.Known known -> isOurs && NodeAddress.parse("any=" + known.address()) != null;
+            case EpochMessage.NamesOnlyItself _ -> isOurs;
+            case EpochMessage.Ask _, EpochMessage.Said _, EpochMessage.Decided _, EpochMessage.Rejected _ ->
+                isOurs
+                        && recoveries.admits(
+                                header.sender().node(), header.sender().incarnation());
+        };
+    }
+}

@@ -1,0 +1,147 @@
+package io.murmur.node.settings;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueFactory;
+import io.murmur.access.AccessSettings;
+import io.murmur.cluster.bootstrap.BootstrapLimits;
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.engine.keyspace.WorkLimits;
+import io.murmur.leaderless.antientropy.ExchangeSettings;
+import io.murmur.leaderless.operation.CoordinatorSettings;
+import io.murmur.leaderless.repair.scrub.ScrubSettings;
+import io.murmur.leaderless.replica.ReplicaLimits;
+import io.murmur.machine.transfer.TransferLimits;
+import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.configuration.ConfigurationFile;
+import io.murmur.node.configuration.MissingVariable;
+import io.murmur.node.configuration.Problems;
+import io.murmur.node.configuration.ConfigReader;
+import io.murmur.server.http.HttpServerSettings;
+import io.murmur.server.redis.RedisServerSettings;
+import io.murmur.storage.rocks.StorageSettings;
+import io.murmur.tls.TlsSettings;
+import io.murmur.wire.FrameLimits;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/// Reads a complete configuration into [NodeSettings]. It reads every block even if earlier blocks have problems, so
+/// that all problems are reported at once.
+final class SettingsReader {
+
+    private static final String NAMESPACES = "murmur.namespaces";
+    /// The keys whose values restrict access by nodes or clients more than their defaults do. A missing variable in
+    /// one of them causes a warning.
+    private static final Pattern SECURITY_KEYS = Pattern.compile("murmur\\.(?:cluster\\.nodes"
+            + "|tls\\.(?:clients|client-certificates|nodes)|access\\.users\\..*\\.(?:passwords?|rules))");
+
+    private final Config config;
+    private final Problems problems;
+    private final ConfigReader all;
+    private final Path base;
+
+    /// @param complete a configuration in which every key of `reference.conf` is set
+    /// @param base the directory against which relative paths are resolved
+    SettingsReader(Config complete, Path base, Problems problems) {
+        this.base = base;
+        this.config = filled(complete);
+        this.problems = problems;
+        this.all = ConfigReader.of(config, ConfigurationFile.reference(), problems).at(ConfigurationFile.ROOT);
+    }
+
+    /// Fills in the values that a named namespace omits from the default namespace.
+    private static Config filled(Config complete) {
+        Config namespaces = complete.getConfig(NAMESPACES);
+        Config fallback = namespaces.getConfig(NamespaceReader.DEFAULT);
+        Config result = complete;
+        for (String name : namespaces.root().keySet()) {
+            String key = ConfigUtil.joinPath(name);
+            Config own = namespaces.getConfig(key);
+            Config whole = own.withFallback(fallback);
+            Map<String, Object> values = whole.root().unwrapped();
+            if (!own.hasPathOrNull(NamespaceReader.COMMIT)
+                    && !NamespaceReader.mayCommit(values.get("protocol"), values.get("together"))) {
+                whole = whole.withValue(
+                        NamespaceReader.COMMIT, ConfigValueFactory.fromAnyRef(CommitProtocol.OFF.word()));
+            }
+            result = result.withValue(NAMESPACES + "." + key, whole.root());
+        }
+        return result;
+    }
+
+    private List<String> namedNamespaces() {
+        return config.getObject(NAMESPACES).keySet().stream()
+                .filter(name -> !name.equals(NamespaceReader.DEFAULT))
+                .sorted()
+                .toList();
+    }
+
+    /// Returns the settings, or throws an exception with all problems.
+    ///
+    /// @param earlierWarnings warnings about the configuration as a whole
+    NodeSettings finish(List<String> earlierWarnings) throws BadSettings {
+        ClusterReader nodes = new ClusterReader(all, base);
+        NodePlace place = nodes.place();
+        int replicas = nodes.replicas();
+        var namespaces = NamespaceReader.read(all.at("namespaces"), namedNamespaces(), replicas);
+        ClusterSettings cluster = nodes.cluster(replicas, namespaces.canonical());
+        TransferLimits transfer = TransferReader.read(all.at("transfer"));
+        long messageBytesMax = transfer == null ? TransferLimits.DEFAULT.messageBytesMax() : transfer.messageBytesMax();
+        RedisServerSettings redis = RedisReader.read(all.at("redis"), place, messageBytesMax);
+        AccessSettings access = AccessReader.read(all.at("access"));
+        LimitReader limits = new LimitReader(all);
+        HttpServerSettings http = limits.http(place);
+        WorkLimits commands = limits.commands();
+        TlsSettings tls = TlsReader.read(all.at("tls"), base);
+        StorageSettings storage = limits.storage();
+        int lanes = limits.lanes();
+        ReplicaActorSettings replicaActors = limits.replicaActors();
+        MembershipSettings membership = limits.membership();
+        ReplicaLimits replica = limits.replica(membership);
+        CoordinatorSettings coordinator = limits.coordinator();
+        int coordinators = limits.coordinators();
+        ExchangeSettings exchange = limits.exchange();
+        ScrubSettings scrub = limits.scrub();
+        FrameLimits frames = limits.frames();
+        BootstrapLimits bootstrap = limits.bootstrap();
+        LogSettings log = limits.log();
+        ShutdownSettings shutdown = limits.shutdown();
+        problems.throwIfAny();
+        List<String> warnings = new ArrayList<>(earlierWarnings);
+        problems.missing().stream()
+                .filter(variable -> variable.effect() != MissingVariable.Effect.EARLIER)
+                .filter(variable -> SECURITY_KEYS.matcher(variable.path()).matches())
+                .forEach(variable -> warnings.add(variable.warning()));
+        warnings.addAll(namespaces.warnings());
+        return new NodeSettings(
+                place,
+                Objects.requireNonNull(cluster),
+                namespaces.namespaces(),
+                access,
+                Objects.requireNonNull(redis),
+                commands,
+                Objects.requireNonNull(http),
+                tls,
+                ProtectionSettings.read(all, access, tls),
+                storage,
+                lanes,
+                replica,
+                replicaActors,
+                coordinator,
+                coordinators,
+                exchange,
+                scrub,
+                frames,
+                Objects.requireNonNull(transfer),
+                membership,
+                bootstrap,
+                log,
+                shutdown,
+                PekkoSettings.of(config, place, frames, replicaActors.readers(), tls.nodes()),
+                warnings);
+    }
+}

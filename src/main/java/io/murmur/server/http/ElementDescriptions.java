@@ -1,0 +1,95 @@
+package io.murmur.server.http;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.machine.Value;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Describes a leaderless collection and its elements in words, for [ExplanationReport].
+final class ElementDescriptions {
+
+    private static final double WHOLE_MAX = 0x1p52;
+
+    private final StoredObject merged;
+    private final long wallMillis;
+    private final @Nullable KeyType type;
+    private final SortedMap<Value, Sibling> visible;
+
+    /// @param merged the result of merging the key's objects from all replicas
+    ElementDescriptions(StoredObject merged, Namespace namespace, long wallMillis) {
+        this.merged = merged;
+        this.wallMillis = wallMillis;
+        this.type = merged.typeAt(namespace.conflict(), wallMillis);
+        this.visible =
+                type == null || type == KeyType.STRING ? new TreeMap<>() : CollectionView.of(merged, type, wallMillis);
+    }
+
+    /// Returns the type of the key as clients see it.
+    String type() {
+        return type == null ? "nothing" : Names.words(type);
+    }
+
+    boolean isCollection() {
+        return type != null && type != KeyType.STRING;
+    }
+
+    /// Explains why clients see these elements.
+    String why() {
+        int count = visible.size();
+        String noun = (type == KeyType.HASH ? "field" : "member") + (count == 1 ? "" : "s");
+        return "it is a " + type() + " of " + count + " " + noun + ", because the latest write determines the type";
+    }
+
+    /// Describes the element that an event belongs to.
+    static String kind(Element element) {
+        Value name = element.name();
+        if (name == null) {
+            return "removal of elements";
+        }
+        return (element.type() == KeyType.HASH ? "field " : "member ") + Preview.of(name.bytes());
+    }
+
+    /// Formats the value of an element, which is a score in a sorted set.
+    static String valueText(Element element, Value value) {
+        return element.type() == KeyType.SORTED_SET && value.length() == Double.BYTES
+                ? number(Double.longBitsToDouble(new BytesReader(value.bytes()).i64()))
+                : Preview.of(value.bytes());
+    }
+
+    private static String number(double score) {
+        boolean isWhole = score == Math.rint(score) && Math.abs(score) < WHOLE_MAX;
+        return isWhole ? Long.toString((long) score) : Double.toString(score);
+    }
+
+    /// Describes what clients see of an element or a removal that has not been superseded.
+    String effectOf(Sibling sibling, Element element) {
+        Value name = element.name();
+        if (name == null) {
+            return "removed what it knew of";
+        }
+        if (merged.expiryTimeOf(sibling) <= wallMillis) {
+            return "expired";
+        }
+        if (element.type() != type) {
+            return hidden();
+        }
+        Sibling last = visible.get(name);
+        if (sibling.amountInElement() != null) {
+            return "is counted";
+        }
+        boolean isShown = type == KeyType.SET || (last != null && last.dot().equals(sibling.dot()));
+        return isShown ? "in place" : "a later write of it is in place";
+    }
+
+    /// Describes an event that clients do not see because it does not match the type of the key.
+    String hidden() {
+        return "hidden, the last writer took the key for a " + type();
+    }
+}

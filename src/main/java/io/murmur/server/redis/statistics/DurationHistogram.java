@@ -1,0 +1,58 @@
+package io.murmur.server.redis.statistics;
+
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
+
+/// A fixed-size histogram of durations. It is thread-safe, and recording a duration allocates no memory.
+///
+/// Each power of two is divided into 16 buckets, so a reported percentile is at most 1/16 too high.
+final class DurationHistogram {
+
+    private static final int SUB_BITS = 4;
+    private static final int SUB_BUCKETS = 1 << SUB_BITS;
+    /// The longest duration that is recorded accurately, about 18 minutes. Longer durations fall into the last
+    /// bucket.
+    private static final long NANOS_MAX = (1L << 40) - 1;
+
+    private final AtomicLongArray buckets = new AtomicLongArray(bucketOf(NANOS_MAX) + 1);
+    private final LongAdder nanos = new LongAdder();
+
+    void record(long durationNanos) {
+        buckets.incrementAndGet(bucketOf(Math.clamp(durationNanos, 0, NANOS_MAX)));
+        nanos.add(durationNanos);
+    }
+
+    private static int bucketOf(long value) {
+        int shift = Math.max(0, Long.SIZE - 1 - Long.numberOfLeadingZeros(value) - SUB_BITS);
+        return shift * SUB_BUCKETS + (int) (value >>> shift);
+    }
+
+    private static long upperBoundOf(int bucket) {
+        int shift = Math.max(0, bucket / SUB_BUCKETS - 1);
+        return ((bucket - (long) shift * SUB_BUCKETS + 1) << shift) - 1;
+    }
+
+    long count() {
+        long count = 0;
+        for (int bucket = 0; bucket < buckets.length(); bucket++) {
+            count += buckets.get(bucket);
+        }
+        return count;
+    }
+
+    long totalNanos() {
+        return nanos.sum();
+    }
+
+    /// Returns the percentile for a `share` between 0 and 1: the duration that this share of the recorded durations
+    /// does not exceed. Returns 0 if nothing was recorded.
+    long percentileNanos(double share) {
+        long remaining = (long) Math.ceil(share * count());
+        int bucket = 0;
+        while (remaining > buckets.get(bucket)) {
+            remaining -= buckets.get(bucket);
+            bucket++;
+        }
+        return upperBoundOf(bucket);
+    }
+}

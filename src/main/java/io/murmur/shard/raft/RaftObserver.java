@@ -1,0 +1,125 @@
+package io.murmur.shard.raft;
+
+import io.murmur.consensus.group.GroupId;
+import io.murmur.machine.NodeId;
+import io.murmur.shard.ShardView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Observes the Raft groups of a shard. It logs their [events][RaftEvents] and publishes their
+/// [metrics][RaftStatistics], and never influences the groups. Used only on the shard's thread.
+///
+/// All values are aggregated by namespace, so the number of metrics does not depend on the number of groups.
+final class RaftObserver {
+
+    private final ShardView view;
+    private final Predicate<GroupId> isRaft;
+    private final RaftStatistics statistics;
+    private final RaftNames names;
+    private final Map<String, RaftEvents> events = new TreeMap<>();
+
+    RaftObserver(ShardView view, Predicate<GroupId> isRaft, RaftStatistics statistics, RaftNames names) {
+        this.view = view;
+        this.isRaft = isRaft;
+        this.statistics = statistics;
+        this.names = names;
+    }
+
+    boolean isSelf(@Nullable NodeId node) {
+        return view.self().equals(node);
+    }
+
+    String nameOf(@Nullable NodeId node) {
+        return node == null ? "none known" : names.nodes().apply(node);
+    }
+
+    RaftEvents eventsOf(GroupId group) {
+        return events.computeIfAbsent(
+                names.namespaces().apply(group),
+                namespace -> new RaftEvents(namespace, view.now().nanos()));
+    }
+
+    /// Returns the reason why this node's replica of a group has just started an election.
+    ///
+    /// @param previous the last leader that the replica knew
+    /// @param hadPreVote whether a pre-vote preceded the election. Only a handover skips the pre-vote
+    ElectionReason reasonToReplace(GroupId group, @Nullable NodeId previous, boolean hadPreVote) {
+        if (previous == null) {
+            return ElectionReason.START;
+        } else if (isSelf(previous)) {
+            return ElectionReason.DEPOSED;
+        } else if (!view.votersOf(group).contains(previous)) {
+            return ElectionReason.MOVED;
+        } else if (!view.isConnected(previous)) {
+            return ElectionReason.UNREACHABLE;
+        } else if (!view.isReachable(previous)) {
+            return ElectionReason.DISK;
+        }
+        return hadPreVote ? ElectionReason.NO_ANSWER : ElectionReason.HANDOVER;
+    }
+
+    /// Logs the events that are due, and publishes new metrics. Must be called about once a second.
+    void refresh(Map<GroupId, ReplicaObserver> hosted) {
+        Map<String, RaftFigures> figures = new TreeMap<>();
+        Set<GroupId> withoutMajority = new TreeSet<>();
+        groupsByNamespace().forEach((namespace, groups) -> {
+            List<GroupId> failing =
+                    groups.stream().filter(group -> !canWrite(group)).toList();
+            withoutMajority.addAll(failing);
+            figures.put(namespace, figuresOf(groups, failing.size(), hosted));
+            eventsOf(groups.getFirst()).flushIfDue(groups.size() > 1, view.now().nanos());
+        });
+        statistics.publish(new RaftStatistics.View(figures, withoutMajority, !view.takesPart(view.self())));
+    }
+
+    /// Logs the remaining events when the shard closes.
+    void flush() {
+        groupsByNamespace()
+                .values()
+                .forEach(groups -> eventsOf(groups.getFirst()).flush(groups.size() > 1));
+    }
+
+    private Map<String, List<GroupId>> groupsByNamespace() {
+        Map<String, List<GroupId>> groups = new TreeMap<>();
+        for (GroupId group : view.groups().stream().filter(isRaft).toList()) {
+            groups.computeIfAbsent(names.namespaces().apply(group), _ -> new ArrayList<>())
+                    .add(group);
+        }
+        return groups;
+    }
+
+    private RaftFigures figuresOf(List<GroupId> groups, int withoutMajority, Map<GroupId, ReplicaObserver> hosted) {
+        long nowNanos = view.now().nanos();
+        RaftFigures.Local local = RaftFigures.Local.NONE;
+        Map<String, RaftFigures.Lag> followers = new TreeMap<>();
+        for (GroupId group : groups) {
+            ReplicaObserver replica = hosted.get(group);
+            if (replica != null) {
+                boolean canLead = view.takesPart(view.self()) && view.reachesMajority(group);
+                local = local.plus(replica.figures(canLead, nowNanos));
+                if (canLead) {
+                    replica.measureLag(
+                            view.votersOf(group),
+                            nowNanos,
+                            (node, lag) -> followers.merge(nameOf(node), lag, RaftFigures.Lag::plus));
+                }
+            }
+        }
+        return new RaftFigures(
+                groups.size(),
+                withoutMajority,
+                local,
+                followers,
+                eventsOf(groups.getFirst()).counts());
+    }
+
+    private boolean canWrite(GroupId group) {
+        return view.reachesMajority(group) && !view.lacksDiskSpace(group);
+    }
+}

@@ -1,0 +1,322 @@
+package io.murmur.tls;
+
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLEngineResult.Status;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/// An `SSLEngine` that supports both encrypted and plain connections, for libraries that require an engine for every
+/// connection.
+///
+/// On a server, the first bytes decide. If they begin a TLS handshake, the wrapped engine handles the connection.
+/// Otherwise all bytes pass through unchanged, after this engine has reported an empty handshake. A client decides
+/// before it connects.
+///
+/// Not thread-safe while undecided. This is sufficient, because only one thread reads a connection.
+public final class OptionalTlsEngine extends SSLEngine {
+
+    private static final int HANDSHAKE_RECORD = 0x16;
+    private static final int MAJOR_VERSION = 0x03;
+
+    /// The states of a connection:
+    ///
+    /// - Undecided -> Encrypted or Greeting: the first bytes have arrived.
+    /// - Greeting -> Open: the empty handshake of a plain connection has been reported.
+    /// - Open -> Closing -> Closed: this side closes the connection.
+    private enum State {
+        UNDECIDED,
+        ENCRYPTED,
+        GREETING,
+        OPEN,
+        CLOSING,
+        CLOSED
+    }
+
+    private final SSLEngine tls;
+    private final Consumer<SSLException> failed;
+    private State state;
+    private boolean inboundClosed;
+    private boolean hasFailed;
+
+    private OptionalTlsEngine(SSLEngine tls, State state, Consumer<SSLException> failed) {
+        super(tls.getPeerHost(), tls.getPeerPort());
+        this.tls = tls;
+        this.state = state;
+        this.failed = failed;
+    }
+
+    /// Returns an engine for an incoming connection that may be encrypted or plain.
+    ///
+    /// @param tls a new engine in server mode
+    public static OptionalTlsEngine server(SSLEngine tls) {
+        return new OptionalTlsEngine(tls, State.UNDECIDED, _ -> {});
+    }
+
+    /// Returns an engine that passes all bytes through unchanged.
+    ///
+    /// @param tls a new engine, of which only the settings are used
+    public static OptionalTlsEngine plain(SSLEngine tls) {
+        return new OptionalTlsEngine(tls, State.GREETING, _ -> {});
+    }
+
+    /// Returns an engine that requires TLS and reports why a connection failed. Some libraries do not report this
+    /// themselves.
+    ///
+    /// @param tls a new engine
+    /// @param failed called at most once, on the connection's thread
+    public static OptionalTlsEngine encrypted(SSLEngine tls, Consumer<SSLException> failed) {
+        return new OptionalTlsEngine(tls, State.ENCRYPTED, failed);
+    }
+
+    @Override
+    public SSLEngineResult unwrap(ByteBuffer source, ByteBuffer[] targets, int offset, int length) throws SSLException {
+        if (state == State.UNDECIDED) {
+            decide(source);
+        }
+        return switch (state) {
+            case UNDECIDED -> result(Status.BUFFER_UNDERFLOW, 0, 0);
+            case ENCRYPTED -> reportingFailure(() -> tls.unwrap(source, targets, offset, length));
+            case GREETING -> finishEmptyHandshake();
+            case OPEN, CLOSING -> passThrough(source, targets, offset, length);
+            case CLOSED -> result(Status.CLOSED, 0, 0);
+        };
+    }
+
+    /// A call of the wrapped engine.
+    private interface Step {
+        SSLEngineResult take() throws SSLException;
+    }
+
+    private SSLEngineResult reportingFailure(Step step) throws SSLException {
+        try {
+            return step.take();
+        } catch (SSLException cause) {
+            if (!hasFailed) {
+                hasFailed = true;
+                failed.accept(cause);
+            }
+            throw cause;
+        }
+    }
+
+    private void decide(ByteBuffer source) {
+        int first = source.position();
+        if (source.hasRemaining() && source.get(first) != HANDSHAKE_RECORD) {
+            state = State.GREETING;
+        } else if (source.remaining() > 1) {
+            state = source.get(first + 1) == MAJOR_VERSION ? State.ENCRYPTED : State.GREETING;
+        }
+    }
+
+    private SSLEngineResult passThrough(ByteBuffer source, ByteBuffer[] targets, int offset, int length) {
+        if (inboundClosed) {
+            return result(Status.CLOSED, 0, 0);
+        }
+        if (!source.hasRemaining()) {
+            return result(Status.BUFFER_UNDERFLOW, 0, 0);
+        }
+        int moved = 0;
+        for (int i = offset; i < offset + length; i++) {
+            moved += move(source, targets[i]);
+        }
+        return result(moved == 0 ? Status.BUFFER_OVERFLOW : Status.OK, moved, moved);
+    }
+
+    @Override
+    public SSLEngineResult wrap(ByteBuffer[] sources, int offset, int length, ByteBuffer target) throws SSLException {
+        return switch (state) {
+            case UNDECIDED -> result(Status.OK, 0, 0);
+            case ENCRYPTED -> reportingFailure(() -> tls.wrap(sources, offset, length, target));
+            case GREETING -> finishEmptyHandshake();
+            case OPEN -> {
+                int moved = 0;
+                for (int i = offset; i < offset + length; i++) {
+                    moved += move(sources[i], target);
+                }
+                yield result(Status.OK, moved, moved);
+            }
+            case CLOSING, CLOSED -> {
+                state = State.CLOSED;
+                yield result(Status.CLOSED, 0, 0);
+            }
+        };
+    }
+
+    private SSLEngineResult finishEmptyHandshake() {
+        state = State.OPEN;
+        return new SSLEngineResult(Status.OK, HandshakeStatus.FINISHED, 0, 0);
+    }
+
+    private static int move(ByteBuffer source, ByteBuffer target) {
+        int count = Math.min(source.remaining(), target.remaining());
+        target.put(target.position(), source, source.position(), count);
+        target.position(target.position() + count);
+        source.position(source.position() + count);
+        return count;
+    }
+
+    private SSLEngineResult result(Status status, int consumed, int produced) {
+        return new SSLEngineResult(status, getHandshakeStatus(), consumed, produced);
+    }
+
+    @Override
+    public HandshakeStatus getHandshakeStatus() {
+        return switch (state) {
+            case UNDECIDED -> HandshakeStatus.NEED_UNWRAP;
+            case ENCRYPTED -> tls.getHandshakeStatus();
+            case GREETING, CLOSING -> HandshakeStatus.NEED_WRAP;
+            case OPEN, CLOSED -> HandshakeStatus.NOT_HANDSHAKING;
+        };
+    }
+
+    @Override
+    public void beginHandshake() throws SSLException {
+        if (state == State.ENCRYPTED) {
+            tls.beginHandshake();
+        }
+    }
+
+    @Override
+    public @Nullable Runnable getDelegatedTask() {
+        return state == State.ENCRYPTED ? tls.getDelegatedTask() : null;
+    }
+
+    @Override
+    public void closeInbound() throws SSLException {
+        inboundClosed = true;
+        if (state == State.ENCRYPTED) {
+            tls.closeInbound();
+        }
+    }
+
+    /// A plain connection has no close message. So its inbound side also counts as done once this side has closed.
+    @Override
+    public boolean isInboundDone() {
+        return state == State.ENCRYPTED ? tls.isInboundDone() : inboundClosed || state == State.CLOSED;
+    }
+
+    @Override
+    public void closeOutbound() {
+        if (state == State.ENCRYPTED) {
+            tls.closeOutbound();
+        } else if (state != State.CLOSED) {
+            state = State.CLOSING;
+        }
+    }
+
+    @Override
+    public boolean isOutboundDone() {
+        return state == State.ENCRYPTED ? tls.isOutboundDone() : state == State.CLOSED;
+    }
+
+    /// Returns whether this connection is known to be encrypted.
+    public boolean isEncrypted() {
+        return state == State.ENCRYPTED;
+    }
+
+    @Override
+    public SSLSession getSession() {
+        return tls.getSession();
+    }
+
+    @Override
+    public @Nullable SSLSession getHandshakeSession() {
+        return tls.getHandshakeSession();
+    }
+
+    @Override
+    public SSLParameters getSSLParameters() {
+        return tls.getSSLParameters();
+    }
+
+    @Override
+    public void setSSLParameters(SSLParameters parameters) {
+        tls.setSSLParameters(parameters);
+    }
+
+    @Override
+    public @Nullable String getApplicationProtocol() {
+        return tls.getApplicationProtocol();
+    }
+
+    @Override
+    public @Nullable String getHandshakeApplicationProtocol() {
+        return tls.getHandshakeApplicationProtocol();
+    }
+
+    @Override
+    public String[] getSupportedCipherSuites() {
+        return tls.getSupportedCipherSuites();
+    }
+
+    @Override
+    public String[] getEnabledCipherSuites() {
+        return tls.getEnabledCipherSuites();
+    }
+
+    @Override
+    public void setEnabledCipherSuites(String[] suites) {
+        tls.setEnabledCipherSuites(suites);
+    }
+
+    @Override
+    public String[] getSupportedProtocols() {
+        return tls.getSupportedProtocols();
+    }
+
+    @Override
+    public String[] getEnabledProtocols() {
+        return tls.getEnabledProtocols();
+    }
+
+    @Override
+    public void setEnabledProtocols(String[] protocols) {
+        tls.setEnabledProtocols(protocols);
+    }
+
+    @Override
+    public void setUseClientMode(boolean mode) {
+        tls.setUseClientMode(mode);
+    }
+
+    @Override
+    public boolean getUseClientMode() {
+        return tls.getUseClientMode();
+    }
+
+    @Override
+    public void setNeedClientAuth(boolean need) {
+        tls.setNeedClientAuth(need);
+    }
+
+    @Override
+    public boolean getNeedClientAuth() {
+        return tls.getNeedClientAuth();
+    }
+
+    @Override
+    public void setWantClientAuth(boolean want) {
+        tls.setWantClientAuth(want);
+    }
+
+    @Override
+    public boolean getWantClientAuth() {
+        return tls.getWantClientAuth();
+    }
+
+    @Override
+    public void setEnableSessionCreation(boolean flag) {
+        tls.setEnableSessionCreation(flag);
+    }
+
+    @Override
+    public boolean getEnableSessionCreation() {
+        return tls.getEnableSessionCreation();
+    }
+}

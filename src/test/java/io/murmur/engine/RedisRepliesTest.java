@@ -1,0 +1,203 @@
+package io.murmur.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandState;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.fixture.ExactClient;
+import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.RealRedis;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.opentest4j.AssertionFailedError;
+
+/// Sends the same random commands to the engine and to a real Redis. Compares all replies, the keyspace events, and
+/// which commands change a watched key. After each `DUMP`, both sides restore both payloads.
+///
+/// Use `-Dmurmur.commands=100000` to send more commands, and `-Dmurmur.seed=7` to run only one seed.
+/// [RedisDifferences] lists the allowed differences, and [RandomCommands] lists the cases that are not generated.
+@Execution(ExecutionMode.CONCURRENT)
+final class RedisRepliesTest {
+
+    private static final int COMMANDS = Integer.getInteger("murmur.commands", 20_000);
+    private static final int COMMANDS_PER_SEED = 500;
+    private static final Pattern KEY =
+            Pattern.compile("(k|list|hash|z?set|stream|sketch|wide)\\d|bits|lex|capped|places\\d?");
+
+    /// The commands that Redis 7.2 lacks. [FieldExpiryTest] has the replies of a later Redis to these commands.
+    private static final String AFTER_REDIS_7_2 = "HP?(EXPIRE.*|TTL)|HPERSIST|H[GS]ETEX|HGETDEL";
+
+    @Test
+    void repliesMatchRedis(@TempDir Path folder) throws IOException {
+        Integer only = Integer.getInteger("murmur.seed");
+        int to = only == null ? COMMANDS / COMMANDS_PER_SEED : only + 1;
+        List<String> failures = new ArrayList<>();
+        try (RealRedis server = new RealRedis(folder)) {
+            for (int seed = only == null ? 0 : only; seed < to; seed++) {
+                try (ExactClient redis = new ExactClient(new RawClient(server.port()));
+                        ExactClient watcher = new ExactClient(new RawClient(server.port()));
+                        EventCollector events = new EventCollector(new RawClient(server.port()))) {
+                    RespVersion protocol = seed % 2 == 0 ? RespVersion.RESP2 : RespVersion.RESP3;
+                    new Comparison(redis, watcher, events, new MemoryKeys(), protocol, new Random(seed)).run(seed);
+                } catch (AssertionFailedError | CommandDefect failure) {
+                    failures.add("seed " + seed + ": " + failure.getMessage());
+                }
+            }
+        }
+        assertTrue(failures.isEmpty(), String.join("\n", failures));
+    }
+
+    @Test
+    void engineAndGeneratorCoverEveryCommandWithKeys() throws IOException {
+        Engine engine = new Engine(1);
+        List<String> templates =
+                RandomCommands.FAMILIES.stream().flatMap(List::stream).toList();
+        try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(CommandTable.RESOURCE))) {
+            List<String> missing =
+                    CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)).all().stream()
+                            .filter(facts -> facts.keys().hasAny())
+                            .filter(facts -> facts.state() == CommandState.SERVED || facts.state() == CommandState.RAFT)
+                            .map(CommandFacts::name)
+                            .filter(name -> !name.matches("KV\\..*|WATCH|EVAL.*|FCALL.*|SPUBLISH|S(UN)?SUBSCRIBE"))
+                            .filter(name -> !engine.knows(
+                                            Request.of(name.split(" ", -1)).at(0))
+                                    || !(name.matches(AFTER_REDIS_7_2)
+                                            || templates.stream()
+                                                    .anyMatch(template -> template.startsWith(name + " "))))
+                            .toList();
+            assertEquals(List.of(), missing);
+        }
+    }
+
+    private record Comparison(
+            ExactClient redis,
+            ExactClient watcher,
+            EventCollector told,
+            MemoryKeys keys,
+            RespVersion protocol,
+            Random random) {
+
+        void run(int seed) throws IOException {
+            redis.ask("FLUSHALL");
+            redis.ask("HELLO", Integer.toString(protocol.number()));
+            RandomCommands commands = new RandomCommands(new Random(seed));
+            for (int count = 0; count < COMMANDS_PER_SEED; count++) {
+                List<String> command = commands.next();
+                if (compareWhileWatching(command) instanceof Reply.Bulk payload
+                        && command.getFirst().equals("DUMP")) {
+                    swap(command.get(1), payload.bytes());
+                }
+            }
+            compare("KEYS", "*");
+            compare("KEYS", "[a-l]*[0-2]");
+            compare("DBSIZE");
+            assertEquals(List.of(), keys.pagesLeftWithoutKeys());
+        }
+
+        /// Compares a command, and also whether it invalidates a `WATCH`. In Murmur, a watch is invalidated
+        /// when the row of its key is written.
+        private Reply compareWhileWatching(List<String> command) throws IOException {
+            List<String> named = command.stream().filter(KEY.asMatchPredicate()).toList();
+            String watched = named.isEmpty() ? "k0" : named.get(random.nextInt(named.size()));
+            // Deletes the key if it has expired, as WATCH does.
+            keys.run("EXISTS", watched);
+            watcher.ask("WATCH", watched);
+            Reply reply = compare(command.toArray(String[]::new));
+            watcher.ask("MULTI");
+            boolean breaksThere = watcher.ask("EXEC").startsWith("*-1");
+            boolean breaksHere = keys.last().changes().containsKey(Key.of(watched));
+            if (!RedisDifferences.mayBreakWatchAlone(command, breaksHere)) {
+                assertEquals(breaksThere, breaksHere, "whether " + command + " breaks WATCH " + watched);
+            }
+            return reply;
+        }
+
+        private Reply compare(String... words) throws IOException {
+            List<String> command = List.of(words);
+            String line = String.join(" ", command);
+            Request request = Request.of(words);
+            Reply reply = keys.run(request, new Client(0, protocol == RespVersion.RESP3, "", ""));
+            String theirs = keys.last().takeBlocked() == null ? redis.ask(request) : askWithoutWaiting(request);
+            RedisDifferences.assertSameReply(command, theirs, ExactClient.sent(reply, protocol), line);
+            List<String> theirEvents = told.take(redis);
+            if (!RedisDifferences.mayCauseOtherEvents(command)) {
+                assertEquals(theirEvents, events(), line);
+            }
+            // A failed command may only delete rows that have expired.
+            assertTrue(
+                    !(reply instanceof Reply.Failure)
+                            || keys.last().changes().values().stream().allMatch(Objects::isNull),
+                    line);
+            return reply;
+        }
+
+        /// Sends a command to Redis in a transaction, where a blocking command replies at once.
+        private String askWithoutWaiting(Request request) throws IOException {
+            redis.ask("MULTI");
+            redis.ask(request);
+            return ExactClient.elementsOf(redis.ask("EXEC")).getFirst();
+        }
+
+        private void swap(String key, byte[] ours) throws IOException {
+            String dumped = redis.ask("DUMP", key);
+            byte[] theirs = dumped.substring(dumped.indexOf('\n') + 1, dumped.length() - 2)
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            restoreOnBothSides(key, theirs);
+            compareContent(key);
+            restoreOnBothSides(key, ours);
+            // After loading Murmur's payload, Redis chooses the encoding again.
+            assertEquals(
+                    redis.ask("OBJECT", "ENCODING", key),
+                    ExactClient.sent(keys.run("OBJECT", "ENCODING", key), protocol),
+                    key);
+            compareContent(key);
+        }
+
+        private void restoreOnBothSides(String key, byte[] payload) throws IOException {
+            assertEquals(Replies.OK, keys.run(MemoryKeys.restoring(key, payload), Client.in(0)), key);
+            assertEquals("+OK\r\n", redis.ask(MemoryKeys.restoring(key, payload)), key);
+            assertEquals(told.take(redis), events(), key);
+        }
+
+        private void compareContent(String key) throws IOException {
+            // In Redis, the header of a HyperLogLog may contain a cached count.
+            compare(key.startsWith("sketch") ? "PFCOUNT" : "GET", key);
+            compare("LRANGE", key, "0", "-1");
+            compare("HGETALL", key);
+            compare("SMEMBERS", key);
+            compare("ZRANGE", key, "0", "-1", "WITHSCORES");
+            compare("XINFO", "STREAM", key, "FULL", "COUNT", "0");
+            compare("XREVRANGE", key, "+", "-");
+        }
+
+        private List<String> events() {
+            return keys.last().notices().stream()
+                    .map(Notice.KeyEvent.class::cast)
+                    .filter(one -> one.kind() != Notice.EXPIRED)
+                    .map(one -> "__keyevent@" + one.key().database() + "__:" + one.event() + " "
+                            + Value.ofOwned(one.key().name()))
+                    .toList();
+        }
+    }
+}

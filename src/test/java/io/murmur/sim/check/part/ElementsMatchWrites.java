@@ -1,0 +1,249 @@
+package io.murmur.sim.check.part;
+
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.value.type.collection.ElementChange;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.leaderless.value.type.collection.RemoveElements;
+import io.murmur.machine.Value;
+import io.murmur.sim.History;
+import io.murmur.sim.World;
+import io.murmur.sim.check.Checker;
+import java.util.List;
+
+/// Checks that elements of collections keep the guarantees for quorum reads, superseding writes and conflicts. It
+/// uses only the times at which operations began and ended.
+///
+/// - An element whose put was acknowledged is shown, unless a later or concurrent write may have removed it.
+/// - An element that was removed and not put again is not shown.
+/// - A field does not show a value that an acknowledged write replaced.
+/// - No reply says that an existing element is missing, unless the element was put again at the same time. A reply
+///   may count a removed element, because the coordinating replica may not have received the removal yet.
+///
+/// The checker does not see events, so it allows every result that concurrent operations may have.
+public final class ElementsMatchWrites implements Checker {
+
+    private final boolean clocksAreRight;
+
+    /// A checker of one run.
+    ///
+    /// @param clocksAreRight whether timestamps tell which of two additions was first
+    public ElementsMatchWrites(boolean clocksAreRight) {
+        this.clocksAreRight = clocksAreRight;
+    }
+
+    @Override
+    public void check(History history) {
+        for (History.Operation operation : history.operations()) {
+            StoredObject seen = operation.seen();
+            if (seen != null) {
+                List<History.Change> changes = history.changesOf(operation.key());
+                new Judgement(changes, operation).read(history, seen);
+            }
+        }
+        for (History.Operation operation : history.operations()) {
+            Long number = operation.answeredNumber();
+            List<History.Change> changes = history.changesOf(operation.key());
+            for (History.Change change : changes) {
+                boolean isIts = change.operation() == operation;
+                if (isIts && number != null && clocksAreRight) {
+                    new Judgement(changes, operation).answer(history, change.mutation(), number);
+                } else if (isIts && change.isRefusedForWhatIsShown()) {
+                    new Judgement(changes, operation).refusal(history);
+                }
+            }
+        }
+    }
+
+    /// Checks one operation against all changes of its key.
+    private record Judgement(List<History.Change> changes, History.Operation by) {
+
+        void read(History history, StoredObject seen) {
+            for (History.Change change : changes) {
+                if (change.mutation() instanceof ElementChange elements && !(elements instanceof RemoveElements)) {
+                    elements.names().forEach(name -> read(history, change, name, seen));
+                }
+            }
+        }
+
+        private boolean isOfType(StoredObject seen, Mutation mutation) {
+            long millis = World.wallMillis(by.endNanos());
+            return mutation instanceof ElementChange elements
+                    && seen.typeAt(ConflictRule.SIBLINGS, millis) == elements.type();
+        }
+
+        private void read(History history, History.Change change, Value name, StoredObject seen) {
+            KeyType type = ((ElementChange) change.mutation()).type();
+            Sibling sibling = CollectionView.find(seen, new Element(type, name), World.wallMillis(by.endNanos()));
+            boolean isShown = sibling != null && isOfType(seen, change.mutation());
+            boolean mustBeThere = mustBeThere(change, name);
+            boolean mustBeGone = mustBeGone(name);
+            boolean wasReplaced = sibling != null && wasReplaced(change, name);
+            if (mustBeThere) {
+                history.judged("ElementsMatchWrites.present");
+            }
+            if (mustBeGone) {
+                history.judged("ElementsMatchWrites.gone");
+            }
+            if (wasReplaced) {
+                history.judged("ElementsMatchWrites.replaced");
+            }
+            if (!isShown && mustBeThere) {
+                violate(history, "an element is not there: " + name, change);
+            } else if (sibling != null && mustBeGone) {
+                violate(history, "an element is still there: " + name, change);
+            } else if (sibling != null
+                    && sibling.operation().equals(change.operation().write())
+                    && wasReplaced) {
+                violate(history, "a field shows what was replaced: " + name, change);
+            }
+        }
+
+        void answer(History history, Mutation mutation, long number) {
+            if (mutation instanceof ElementChange elements
+                    && !mutation.isIncrement()
+                    && elements.names().size() == 1) {
+                Value name = elements.names().getFirst();
+                boolean wasThere = (number == 0) == (mutation instanceof PutElements);
+                checkPresence(history, name, wasThere);
+            }
+        }
+
+        private void checkPresence(History history, Value name, boolean wasThere) {
+            for (History.Change change : changes) {
+                if (isOlder(change) && mustBeThere(change, name) && !mayBeRenewed(change, name)) {
+                    history.judged("ElementsMatchWrites.answers");
+                    if (!wasThere) {
+                        violate(history, "answered as if there was no " + name, change);
+                    }
+                }
+            }
+        }
+
+        /// Timestamps within one millisecond do not tell the order.
+        private boolean isOlder(History.Change put) {
+            return World.wallMillis(put.operation().endNanos()) < World.wallMillis(by.startNanos());
+        }
+
+        /// Returns whether another put of the element was in progress at the same time, even if it began
+        /// earlier (seed 3,020,353). The element then has the timestamp of that put, which does not show that
+        /// the element existed before.
+        private boolean mayBeRenewed(History.Change put, Value name) {
+            return changes.stream()
+                    .anyMatch(change -> !change.equals(put)
+                            && change.operation() != by
+                            && puts(change.mutation(), name)
+                            && change.mayHaveHappened()
+                            && change.operation().endNanos() > by.startNanos()
+                            && change.operation().startNanos() < by.endNanos());
+        }
+
+        /// Checks a refusal because of the key's type. The refusal is wrong if an acknowledged element must
+        /// still exist.
+        void refusal(History history) {
+            history.judged("ElementsMatchWrites.refusals");
+            for (History.Change change : changes) {
+                if (change.mutation() instanceof PutElements put
+                        && put.names().stream().anyMatch(name -> mustBeThere(change, name))) {
+                    violate(history, "refused for what is not shown", change);
+                }
+            }
+        }
+
+        private void violate(History history, String what, History.Change change) {
+            history.violate(what + " of " + change + " for " + by + "; of " + changes);
+        }
+
+        /// Returns whether the element's put was acknowledged earlier, and no write that may have known the put
+        /// removed the element or let it expire.
+        private boolean mustBeThere(History.Change put, Value name) {
+            return puts(put.mutation(), name)
+                    && put.isAcknowledged()
+                    && put.operation().endedBefore(by)
+                    && changes.stream().noneMatch(change -> mayRemove(change, name, put))
+                    && hasNoExpiry();
+        }
+
+        /// Returns whether the mutation puts the element. An increment of an element also creates it.
+        private static boolean puts(Mutation mutation, Value name) {
+            return mutation instanceof ElementChange elements
+                    && !(elements instanceof RemoveElements)
+                    && elements.names().contains(name);
+        }
+
+        private boolean mayRemove(History.Change change, Value name, History.Change put) {
+            boolean removes = switch (change.mutation()) {
+                case RemoveElements removal -> removal.names().contains(name);
+                case Mutation.Set _, Mutation.Delete _ -> true;
+                case Mutation.Expire _, TypeChange _ -> false;
+            };
+            return removes
+                    && change.mayHaveHappened()
+                    && change.operation() != by
+                    && change.operation().startNanos() < by.endNanos()
+                    && !(change.isOver() && change.operation().endedBefore(put.operation()));
+        }
+
+        /// Returns whether no expiry was set, or one acknowledged command removed every expiry in time.
+        private boolean hasNoExpiry() {
+            List<History.Change> ends = changes.stream()
+                    .filter(change -> change.mutation() instanceof Mutation.Expire)
+                    .filter(change ->
+                            change.mayHaveHappened() && change.operation().startNanos() < by.endNanos())
+                    .toList();
+            return ends.isEmpty() || ends.stream().anyMatch(end -> removesExpiries(end, ends));
+        }
+
+        private boolean removesExpiries(History.Change last, List<History.Change> ends) {
+            return last.mutation().end() == Lifetime.ENDLESS
+                    && last.isOver()
+                    && last.operation().endedBefore(by)
+                    && ends.stream()
+                            .filter(end -> !end.equals(last))
+                            .allMatch(end -> end.isOver()
+                                    && end.operation().endedBefore(last.operation())
+                                    && end.mutation().end()
+                                            > World.wallMillis(last.operation().endNanos()));
+        }
+
+        /// Returns whether the element was removed after it was last put.
+        private boolean mustBeGone(Value name) {
+            return changes.stream().anyMatch(removal -> isRemoved(removal, name));
+        }
+
+        private boolean isRemoved(History.Change removal, Value name) {
+            boolean removes = switch (removal.mutation()) {
+                case RemoveElements elements -> elements.names().contains(name);
+                case Mutation.Set _, Mutation.Delete _ -> removal.operation().isPlain();
+                case Mutation.Expire _, TypeChange _ -> false;
+            };
+            return removes
+                    && removal.isAcknowledged()
+                    && removal.operation().endedBefore(by)
+                    && changes.stream()
+                            .filter(put -> puts(put.mutation(), name))
+                            .filter(put -> put.mayBeSeenBy(by) && put.operation() != by)
+                            .allMatch(put ->
+                                    put.isAcknowledged() && put.operation().endedBefore(removal.operation()));
+        }
+
+        private boolean wasReplaced(History.Change put, Value name) {
+            return put.isAcknowledged()
+                    && put.mutation() instanceof PutElements(var type, _, _)
+                    && type != KeyType.SET
+                    && changes.stream()
+                            .anyMatch(later -> later.mutation() instanceof PutElements elements
+                                    && elements.names().contains(name)
+                                    && later.isAcknowledged()
+                                    && put.operation().endedBefore(later.operation())
+                                    && later.operation().endedBefore(by));
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.murmur.sim.check.part;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.leaderless.value.type.collection.RemoveElements;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
+import io.murmur.sim.History;
+import io.murmur.sim.World;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The checker of elements accepts correct histories and rejects each kind of wrong one.
+class ElementsMatchWritesTest {
+
+    private static final Key KEY = Key.of("k");
+    private static final Value NAME = Value.of("x");
+    private static final Mutation PUT =
+            new PutElements(KeyType.HASH, List.of(new PutElements.Entry(NAME, Value.of("v"))));
+    private static final Mutation REMOVE = new RemoveElements(KeyType.HASH, List.of(NAME));
+    private static final Outcome UNKNOWN = new Outcome.Failed(Failure.UNKNOWN);
+    private static final Outcome REFUSED = new Outcome.Failed(Failure.OVERLOADED);
+
+    private final History history = new History(new Partitions(2));
+
+    private static OperationId id(long number) {
+        return new OperationId(7, number);
+    }
+
+    private static Outcome written(long number) {
+        return new Outcome.Written(CausalPast.NOTHING, true, number);
+    }
+
+    /// Adds a change that begins at ten times its number and takes `millis`.
+    private void change(long number, Mutation mutation, Outcome outcome, long millis) {
+        var operation =
+                new History.Operation(number, KEY, id(number), mutation.isOfWholeKey(), number * 10 * World.MILLI);
+        history.add(operation);
+        history.add(new History.Change(operation, mutation));
+        operation.end(outcome, (number * 10 + millis) * World.MILLI);
+    }
+
+    private void change(long number, Mutation mutation) {
+        change(number, mutation, written(1), 5);
+    }
+
+    private int breaches(long... shown) {
+        StoredObject seen = StoredObject.ABSENT;
+        for (long number : shown) {
+            Sibling sibling = new Sibling(
+                    new Dot(new ActorId(new NodeId(0xA), 1), number),
+                    number,
+                    id(number),
+                    Value.of("v"),
+                    null,
+                    new Element(KeyType.HASH, NAME));
+            seen = StoredObject.of(VersionVector.of(sibling.dot()), List.of(sibling));
+        }
+        var read = new History.Operation(20, KEY, null, true, 200 * World.MILLI);
+        history.add(read);
+        read.end(new Outcome.Read(seen), 205 * World.MILLI);
+        new ElementsMatchWrites(true).check(history);
+        return history.violations().size();
+    }
+
+    @Test
+    void rejectsMissingElement() {
+        change(1, PUT);
+        assertEquals(0, breaches(1));
+        assertEquals(1, breaches());
+    }
+
+    @Test
+    void rejectsRemovedElementThatIsShown() {
+        change(1, PUT);
+        change(2, REMOVE, written(1), 5);
+        assertEquals(0, breaches());
+        assertEquals(1, breaches(1));
+    }
+
+    @Test
+    void deleteRemovesElementsButRefusedRemovalDoesNot() {
+        change(1, PUT);
+        change(2, REMOVE, REFUSED, 5);
+        assertEquals(1, breaches());
+        change(3, new Mutation.Delete());
+        assertEquals(2, breaches(1));
+    }
+
+    @Test
+    void acceptsEitherResultOfConcurrentWrites() {
+        change(1, PUT, written(1), 100);
+        change(2, REMOVE);
+        assertEquals(0, breaches());
+        assertEquals(0, breaches(1));
+    }
+
+    @Test
+    void acceptsLateEffectOfWriteWithUnknownOutcome() {
+        change(1, REMOVE, UNKNOWN, 5);
+        change(2, PUT);
+        assertEquals(0, breaches());
+        change(3, PUT, UNKNOWN, 5);
+        change(4, REMOVE);
+        assertEquals(0, breaches(3));
+    }
+
+    @Test
+    void rejectsReplacedValueOfField() {
+        change(1, PUT);
+        change(2, PUT, written(0), 5);
+        assertEquals(0, breaches(2));
+        assertEquals(1, breaches(1));
+    }
+
+    @Test
+    void rejectsReplyThatExistingElementIsNew() {
+        change(1, PUT);
+        change(2, PUT, written(1), 5);
+        assertEquals(1, breaches(2));
+    }
+
+    /// The third put replaced the first, so the element has the timestamp of the third put. That timestamp is later
+    /// than the start of the second put.
+    @Test
+    void acceptsElementReportedAsNewIfPutAgainConcurrently() {
+        change(1, PUT);
+        change(2, PUT, written(1), 100);
+        change(3, PUT, written(0), 5);
+        assertEquals(0, breaches(3));
+    }
+
+    @Test
+    void acceptsElementReportedAsNewIfEarlierPutIsInProgress() {
+        change(1, PUT);
+        change(2, PUT, written(0), 20);
+        change(3, PUT, written(1), 5);
+        assertEquals(0, breaches(3));
+    }
+
+    @Test
+    void rejectsElementReportedAsNewIfPutAgainEarlier() {
+        change(1, PUT);
+        change(2, PUT, written(0), 5);
+        change(3, PUT, written(1), 5);
+        assertTrue(breaches(3) > 0);
+    }
+
+    @Test
+    void acceptsRefusedElementShownBeforeReply() {
+        change(1, PUT);
+        change(2, REMOVE);
+        change(3, PUT, new Outcome.Failed(Failure.WRONG_TYPE), 500);
+        assertEquals(0, breaches(3));
+    }
+
+    @Test
+    void rejectsRefusedElementShownAfterReply() {
+        change(1, PUT);
+        change(2, REMOVE);
+        change(3, PUT, new Outcome.Failed(Failure.WRONG_TYPE), 5);
+        assertTrue(breaches(3) > 0);
+    }
+
+    @Test
+    void rejectsNoSuchKeyForExistingCollection() {
+        change(1, PUT);
+        change(2, new Mutation.Expire(5), new Outcome.Failed(Failure.NO_SUCH_KEY), 5);
+        assertEquals(1, breaches(1));
+    }
+
+    @Test
+    void acceptsMissingElementOnlyIfKeyMayHaveExpired() {
+        change(1, PUT);
+        change(2, new Mutation.Expire(Long.MAX_VALUE - 1));
+        assertEquals(0, breaches());
+        change(3, new Mutation.Expire(Lifetime.ENDLESS));
+        assertEquals(2, breaches(), "neither read shows it");
+    }
+}
