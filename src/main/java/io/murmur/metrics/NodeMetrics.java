@@ -15,7 +15,7 @@ import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
-import io.murmur.shard.CommitCounts;
+import io.murmur.shard.hosting.CommitCounts;
 import io.murmur.shard.paxos.PaxosStatistics;
 import io.murmur.shard.raft.RaftStatistics;
 import io.murmur.storage.rocks.StorageCounters;

@@ -5,7 +5,7 @@ import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.node.watch.ShardWatch;
-import io.murmur.shard.BusyNodes;
+import io.murmur.shard.peers.BusyNodes;
 import java.util.List;
 import java.util.function.Supplier;
 

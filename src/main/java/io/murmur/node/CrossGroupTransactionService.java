@@ -2,7 +2,7 @@ package io.murmur.node;
 
 import io.murmur.consensus.commit.BlockedTransaction;
 import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.machine.NodeId;
 import io.murmur.server.http.TransactionService;

@@ -1,6 +1,14 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.group.GroupMessage;
+import io.murmur.shard.context.ShardLoop;
+import io.murmur.shard.hosting.Arrivals;
+import io.murmur.shard.hosting.Batch;
+import io.murmur.shard.hosting.GroupHost;
+import io.murmur.shard.hosting.GroupTable;
+import io.murmur.shard.hosting.Peers;
+import io.murmur.shard.hosting.ShardFiles;
+import io.murmur.shard.hosting.ShardThread;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.Invariant;
 
 /// Drives the shard's batches, which implement group commit. All messages that arrive before the thread becomes idle

@@ -1,8 +1,9 @@
 package io.murmur.shard;
 
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Served;
+import io.murmur.shard.context.ShardClients;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.machine.LookupTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -7,7 +7,7 @@ import io.murmur.cluster.ring.ContactOrder;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.Collections;

@@ -1,15 +1,40 @@
 package io.murmur.shard;
 
+import io.murmur.shard.context.ShardClients;
+import io.murmur.shard.context.ShardDisk;
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.health.CatchUp;
+import io.murmur.shard.health.DamageRepair;
+import io.murmur.shard.health.DiskWatch;
+import io.murmur.shard.hosting.Arrivals;
+import io.murmur.shard.hosting.Audits;
+import io.murmur.shard.hosting.Batch;
+import io.murmur.shard.hosting.CalledGroup;
+import io.murmur.shard.hosting.CommitCounts;
+import io.murmur.shard.hosting.GroupHost;
+import io.murmur.shard.hosting.GroupProtocol;
+import io.murmur.shard.hosting.GroupTable;
+import io.murmur.shard.hosting.HostedGroup;
+import io.murmur.shard.hosting.LogProgress;
+import io.murmur.shard.hosting.Outgoing;
+import io.murmur.shard.hosting.Peers;
+import io.murmur.shard.hosting.Protocols;
+import io.murmur.shard.hosting.ShardDependencies;
+import io.murmur.shard.hosting.ShardFiles;
+import io.murmur.shard.hosting.ShardStatistics;
+import io.murmur.shard.hosting.ShardThread;
+import io.murmur.shard.peers.Detours;
+import io.murmur.shard.peers.DiskStates;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.commit.Coordinator;
 import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.Caller;
-import io.murmur.consensus.group.CrossGroup;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Served;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.message.CrossGroup;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.engine.Engine;
 import io.murmur.machine.Budget;
 import io.murmur.machine.NodeId;
@@ -46,8 +71,8 @@ public final class Shard implements AutoCloseable {
 
     private static final int EXPIRE_MILLIS = 1_000;
 
-    final Peers peers;
-    final DiskWatch disk;
+    public final Peers peers;
+    public final DiskWatch disk;
 
     private final ShardDependencies dependencies;
     private final ShardThread thread;
@@ -166,7 +191,7 @@ public final class Shard implements AutoCloseable {
         thread.run(() -> groups.transactions.touch().resolve(coordinator, then));
     }
 
-    /// Handles a frame that the shard of another node has sent through [ShardLinks].
+    /// Handles a frame that the shard of another node has sent through `ShardLinks`.
     public void receive(NodeId from, byte[] frame) {
         peers.heard(from);
         // A one-byte frame has no messages. It says that the sender is busy, or reports the state of its disk.
@@ -201,7 +226,7 @@ public final class Shard implements AutoCloseable {
     /// Applies a new partition map.
     ///
     /// @param changed the settings for replicas that are created from now on
-    /// @param hasLostData see [NodeDisk]
+    /// @param hasLostData see `NodeDisk`
     public void follow(SortedMap<GroupId, Replicas> next, ShardSettings changed, boolean hasLostData) {
         thread.run(() -> {
             files.follow(changed);

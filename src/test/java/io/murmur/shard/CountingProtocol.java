@@ -1,11 +1,16 @@
 package io.murmur.shard;
 
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.hosting.GroupHost;
+import io.murmur.shard.hosting.GroupProtocol;
+import io.murmur.shard.hosting.HostedGroup;
+import io.murmur.shard.hosting.StoredGroup;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;

@@ -3,7 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.shard.raft.ElectionReason;
 import io.murmur.shard.raft.RaftFigures;
 import io.murmur.storage.FreeSpace;

@@ -3,7 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.resp.Reply;
 import java.nio.file.Path;
 import java.util.List;

@@ -67,7 +67,7 @@ public final class ShardWorkload {
     }
 
     /// Runs steps through one node, which must all succeed.
-    static void run(ThreeShards shards, int place, int from, int to) {
+    public static void run(ThreeShards shards, int place, int from, int to) {
         for (int step = from; step < to; step++) {
             assertEquals(answerTo(step), run(shards, place, step).join());
         }
@@ -77,7 +77,7 @@ public final class ShardWorkload {
         return new Reply.Array(List.of(new Reply.Int(step / ThreeShards.PARTITIONS + 1), Replies.OK));
     }
 
-    static String valueOf(int step) {
+    public static String valueOf(int step) {
         Random random = new Random(step);
         byte[] bytes = new byte[1 + random.nextInt(18_000)];
         random.nextBytes(bytes);
@@ -94,7 +94,7 @@ public final class ShardWorkload {
     }
 
     /// Checks the shards and returns how many steps they hold. One step may have been in flight.
-    static int assertHolds(ThreeShards shards, int place, int acknowledged) {
+    public static int assertHolds(ThreeShards shards, int place, int acknowledged) {
         int steps = 0;
         for (int partition = 0; partition < ThreeShards.PARTITIONS; partition++) {
             Reply count =

@@ -3,7 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.nio.file.Path;

@@ -1,19 +1,30 @@
 package io.murmur.shard;
 
+import io.murmur.shard.context.NodeDisk;
+import io.murmur.shard.context.ShardClients;
+import io.murmur.shard.context.ShardContext;
+import io.murmur.shard.context.ShardDirectory;
+import io.murmur.shard.context.ShardLinks;
+import io.murmur.shard.context.ShardLoop;
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.context.ShardView;
+import io.murmur.shard.hosting.GroupProtocol;
+import io.murmur.shard.hosting.ShardDependencies;
+import io.murmur.shard.hosting.ShardStatistics;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
-import io.murmur.consensus.group.CallerSettings;
-import io.murmur.consensus.group.Checkpoint;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage.Watched;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Row;
-import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.caller.CallerSettings;
+import io.murmur.consensus.group.state.Checkpoint;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage.Watched;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Notice;
@@ -60,9 +71,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Three nodes in one process, each with a shard on its own disk. Frames go from thread to thread.
-final class ThreeShards implements AutoCloseable {
+public final class ThreeShards implements AutoCloseable {
 
-    static final int PARTITIONS = 4;
+    public static final int PARTITIONS = 4;
     private static final int TIMEOUT_MILLIS = 20_000;
     private static final long SEGMENT_BYTES = 1 << 20;
 
@@ -129,11 +140,11 @@ final class ThreeShards implements AutoCloseable {
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong skippedNanos = new AtomicLong();
     /// The checkpoint interval for later starts.
-    int checkpointMillis = 50;
+    public int checkpointMillis = 50;
     /// The incarnation for later starts. A changed value means that data was lost.
     long incarnation = 1;
     /// Whether later starts treat a blank disk as new, and not as lost.
-    boolean isWhole = true;
+    public boolean isWhole = true;
     /// The safeguards for later starts.
     Safeguards safeguards = Safeguards.ALL;
 
@@ -141,20 +152,20 @@ final class ThreeShards implements AutoCloseable {
     BiFunction<ShardView, GroupProtocol, List<GroupProtocol>> protocols = (_, raft) -> List.of(raft);
 
     /// The size of the write buffer for later starts.
-    long bufferBytes = 1 << 19;
+    public long bufferBytes = 1 << 19;
     /// Runs on the thread of a shard, as a part of each sync.
     volatile Consumer<NodeId> whileSyncing = _ -> {};
     /// The times of the last reply that each node got.
     final Map<NodeId, Served> lastServed = new ConcurrentHashMap<>();
 
-    final List<String> failures = Collections.synchronizedList(new ArrayList<>());
+    public final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
     /// Completed with the first of the failures.
     final CompletableFuture<String> failed = new CompletableFuture<>();
     private final TreeMap<GroupId, Replicas> partitions = new TreeMap<>();
     private volatile List<NodeId> cut = List.of();
 
-    ThreeShards(Path folder) {
+    public ThreeShards(Path folder) {
         this(folder, 3);
     }
 
@@ -175,7 +186,7 @@ final class ThreeShards implements AutoCloseable {
         }
     }
 
-    void start(int place) {
+    public void start(int place) {
         Node node = nodes.get(place);
         var supplies = new ShardDependencies(
                 node.id,
@@ -256,7 +267,7 @@ final class ThreeShards implements AutoCloseable {
     }
 
     /// Makes a running node scrub its rows and react to [#setRoom].
-    RowScrub watchDisk(int place) {
+    public RowScrub watchDisk(int place) {
         Node node = nodes.get(place);
         on(
                 node,
@@ -274,11 +285,11 @@ final class ThreeShards implements AutoCloseable {
         return !one.equals(other) && cut.containsAll(List.of(one, other));
     }
 
-    void setRoom(int place, FreeSpace room) {
+    public void setRoom(int place, FreeSpace room) {
         nodes.get(place).room = room;
     }
 
-    void setRoomForSegments(int place, boolean hasRoom) {
+    public void setRoomForSegments(int place, boolean hasRoom) {
         nodes.get(place).hasRoomForSegments = hasRoom;
     }
 
@@ -289,7 +300,7 @@ final class ThreeShards implements AutoCloseable {
     }
 
     /// Waits until a condition holds for the shard of a node.
-    void await(int place, Predicate<Shard> condition) {
+    public void await(int place, Predicate<Shard> condition) {
         Node node = nodes.get(place);
         CompletableFuture<Boolean> reached = new CompletableFuture<>();
         var looking = node.loop.scheduleWithFixedDelay(
@@ -309,7 +320,7 @@ final class ThreeShards implements AutoCloseable {
     }
 
     /// Compares the rows of a group, with a timeout that is too short to finish.
-    ComparedReplicas compareBriefly(int place, int partition, long ticket) {
+    public ComparedReplicas compareBriefly(int place, int partition, long ticket) {
         CompletableFuture<List<ComparedReplicas>> found = new CompletableFuture<>();
         Node node = nodes.get(place);
         on(
@@ -319,7 +330,7 @@ final class ThreeShards implements AutoCloseable {
         return found.join().getFirst();
     }
 
-    Path folderOf(int place) {
+    public Path folderOf(int place) {
         return folder.resolve("node" + place);
     }
 
@@ -337,7 +348,7 @@ final class ThreeShards implements AutoCloseable {
     /// Changes a row in RocksDB without the replica's knowledge, as a bug would.
     ///
     /// @param changed the new row, or null to delete the row
-    void spoil(int place, int partition, Key key, @Nullable Row changed) throws IOException {
+    public void spoil(int place, int partition, Key key, @Nullable Row changed) throws IOException {
         kill(place);
         // The row may still be only in the log. In that case, run the node until a checkpoint, longer each time.
         for (long millis = 4L * checkpointMillis; !changeRow(place, partition, key, changed); millis *= 2) {
@@ -371,7 +382,7 @@ final class ThreeShards implements AutoCloseable {
     }
 
     /// Compares the replicas of some groups, asking one node.
-    List<ComparedReplicas> compare(int place, boolean reads, Integer... partitions) {
+    public List<ComparedReplicas> compare(int place, boolean reads, Integer... partitions) {
         CompletableFuture<List<ComparedReplicas>> found = new CompletableFuture<>();
         Node node = nodes.get(place);
         on(
@@ -382,7 +393,7 @@ final class ThreeShards implements AutoCloseable {
         return found.join();
     }
 
-    ShownKey explain(int place, int partition, Key key) {
+    public ShownKey explain(int place, int partition, Key key) {
         CompletableFuture<List<ShownKey>> found = new CompletableFuture<>();
         Node node = nodes.get(place);
         on(
@@ -392,7 +403,7 @@ final class ThreeShards implements AutoCloseable {
         return found.join().getFirst();
     }
 
-    ShardStatistics statistics(int place) {
+    public ShardStatistics statistics(int place) {
         return Objects.requireNonNull(nodes.get(place).shard).statistics();
     }
 
@@ -405,14 +416,14 @@ final class ThreeShards implements AutoCloseable {
     }
 
     /// Returns the number of segments in the log of a node.
-    long segments(int place) throws IOException {
+    public long segments(int place) throws IOException {
         try (Stream<Path> files = Files.list(folderOf(place).resolve("log"))) {
             return files.filter(file -> file.toString().endsWith(".log")).count();
         }
     }
 
     /// Deletes the files of a stopped node.
-    void loseDisk(int place) throws IOException {
+    public void loseDisk(int place) throws IOException {
         try (Stream<Path> files = Files.walk(folderOf(place))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
@@ -420,12 +431,12 @@ final class ThreeShards implements AutoCloseable {
         }
     }
 
-    NodeId nodeAt(int place) {
+    public NodeId nodeAt(int place) {
         return nodes.get(place).id;
     }
 
     /// Kills all nodes, and restarts them with another checkpoint interval.
-    void restartAll(int millis) {
+    public void restartAll(int millis) {
         checkpointMillis = millis;
         for (int i = 0; i < nodes.size(); i++) {
             kill(i);
@@ -453,7 +464,7 @@ final class ThreeShards implements AutoCloseable {
     }
 
     /// Ends a node as if its process was killed: nothing more is written.
-    void kill(int place) {
+    public void kill(int place) {
         Node node = nodes.get(place);
         on(node, () -> {
             Shard shard = node.shard;
@@ -474,11 +485,11 @@ final class ThreeShards implements AutoCloseable {
     }
 
     /// Sends a command through a node.
-    CompletableFuture<Reply> ask(int place, int partition, long connection, String... command) {
+    public CompletableFuture<Reply> ask(int place, int partition, long connection, String... command) {
         return ask(place, partition, connection, false, List.of(), Request.of(command));
     }
 
-    CompletableFuture<Reply> ask(
+    public CompletableFuture<Reply> ask(
             int place,
             int partition,
             long connection,

@@ -5,7 +5,7 @@ import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.tool.redis.Words;
-import io.murmur.consensus.group.CutStep;
+import io.murmur.consensus.group.message.CutStep;
 import io.murmur.resp.Reply;
 import java.util.List;
 import java.util.stream.Stream;

@@ -9,7 +9,7 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.server.redis.data.ContextToken;
+import io.murmur.server.redis.leaderless.data.ContextToken;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.murmur.consensus.audit;
 
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.GroupMessage.AskDigests;
-import io.murmur.consensus.group.GroupMessage.AskHeld;
-import io.murmur.consensus.group.GroupMessage.Condition;
-import io.murmur.consensus.group.GroupMessage.Digests;
-import io.murmur.consensus.group.GroupMessage.Held;
-import io.murmur.consensus.group.GroupMessage.AuditMessage;
-import io.murmur.consensus.group.GroupMessage.ReplicaStatus;
-import io.murmur.consensus.group.GroupMessage.ToAuditor;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage.AskDigests;
+import io.murmur.consensus.group.message.GroupMessage.AskHeld;
+import io.murmur.consensus.group.message.GroupMessage.Condition;
+import io.murmur.consensus.group.message.GroupMessage.Digests;
+import io.murmur.consensus.group.message.GroupMessage.Held;
+import io.murmur.consensus.group.message.GroupMessage.AuditMessage;
+import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
+import io.murmur.consensus.group.message.GroupMessage.ToAuditor;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;

@@ -1,7 +1,7 @@
 package io.murmur.consensus.audit;
 
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage.HeldRow;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage.HeldRow;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.Collections;

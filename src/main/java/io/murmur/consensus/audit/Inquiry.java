@@ -1,6 +1,6 @@
 package io.murmur.consensus.audit;
 
-import io.murmur.consensus.group.GroupMessage.ToAuditor;
+import io.murmur.consensus.group.message.GroupMessage.ToAuditor;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;

@@ -2,10 +2,10 @@ package io.murmur.consensus.audit;
 
 import io.murmur.consensus.audit.ComparedReplicas.Replica;
 import io.murmur.consensus.audit.ComparedReplicas.State;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage.AskHeld;
-import io.murmur.consensus.group.GroupMessage.Held;
-import io.murmur.consensus.group.GroupMessage.ToAuditor;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage.AskHeld;
+import io.murmur.consensus.group.message.GroupMessage.Held;
+import io.murmur.consensus.group.message.GroupMessage.ToAuditor;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;

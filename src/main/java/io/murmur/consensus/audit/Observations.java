@@ -1,6 +1,6 @@
 package io.murmur.consensus.audit;
 
-import io.murmur.consensus.group.GroupMessage.HeldRow;
+import io.murmur.consensus.group.message.GroupMessage.HeldRow;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;

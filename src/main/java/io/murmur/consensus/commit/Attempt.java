@@ -1,13 +1,13 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.CrossGroup;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.LockedRows;
-import io.murmur.consensus.group.StagedChanges;
-import io.murmur.consensus.group.TimedVote;
-import io.murmur.consensus.group.TransactionHeader;
-import io.murmur.consensus.group.TransactionStep;
+import io.murmur.consensus.group.message.CrossGroup;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.state.LockedRows;
+import io.murmur.consensus.group.state.StagedChanges;
+import io.murmur.consensus.group.message.TimedVote;
+import io.murmur.consensus.group.message.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;

@@ -1,6 +1,6 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionHeader;
 
 /// A two-phase transaction that all participants have prepared, but that its coordinator has not ended.
 ///

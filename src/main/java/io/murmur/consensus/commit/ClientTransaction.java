@@ -1,11 +1,11 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.CrossGroup;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Moment;
-import io.murmur.consensus.group.TransactionStep;
+import io.murmur.consensus.group.message.CrossGroup;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.message.Moment;
+import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.engine.keys.AwaitCommand;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;

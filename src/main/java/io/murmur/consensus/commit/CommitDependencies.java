@@ -1,8 +1,8 @@
 package io.murmur.consensus.commit;
 
 import io.murmur.cluster.namespace.CommitProtocol;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.TransactionHeader;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.TransactionHeader;
 import io.murmur.engine.Engine;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;

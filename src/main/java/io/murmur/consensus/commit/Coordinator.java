@@ -1,16 +1,16 @@
 package io.murmur.consensus.commit;
 
 import io.murmur.cluster.namespace.CommitProtocol;
-import io.murmur.consensus.group.Caller;
-import io.murmur.consensus.group.CrossGroup;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.GroupSettings;
-import io.murmur.consensus.group.Served;
-import io.murmur.consensus.group.StagedChanges;
-import io.murmur.consensus.group.TransactionHeader;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.message.CrossGroup;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.leader.GroupSettings;
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.state.StagedChanges;
+import io.murmur.consensus.group.message.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.engine.Engine;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;

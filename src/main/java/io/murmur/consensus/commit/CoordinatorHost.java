@@ -1,11 +1,11 @@
 package io.murmur.consensus.commit;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.CallerStep;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.caller.CallerStep;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;

@@ -2,9 +2,9 @@ package io.murmur.consensus.commit;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.StepFormat;
-import io.murmur.consensus.group.TransactionHeader;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.message.StepFormat;
+import io.murmur.consensus.group.message.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.Now;

@@ -1,7 +1,7 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.FlushStep;
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.FlushStep;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;

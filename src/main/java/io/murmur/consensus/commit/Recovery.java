@@ -1,9 +1,9 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.TransactionHeader;
-import io.murmur.consensus.group.TransactionId;
-import io.murmur.consensus.group.TransactionStep;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionId;
+import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;

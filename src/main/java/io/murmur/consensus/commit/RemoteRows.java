@@ -1,11 +1,11 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.CrossGroup;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.LockedRows;
-import io.murmur.consensus.group.StagedChanges;
-import io.murmur.consensus.group.TransactionId;
-import io.murmur.consensus.group.TransactionStep;
+import io.murmur.consensus.group.message.CrossGroup;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.state.LockedRows;
+import io.murmur.consensus.group.state.StagedChanges;
+import io.murmur.consensus.group.message.TransactionId;
+import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;

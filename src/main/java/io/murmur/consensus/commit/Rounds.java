@@ -1,9 +1,9 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.LookupTable;
 import io.murmur.resp.Replies;

@@ -1,8 +1,8 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.CrossGroup;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.message.CrossGroup;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

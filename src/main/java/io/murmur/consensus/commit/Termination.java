@@ -1,9 +1,9 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.TransactionHeader;
-import io.murmur.consensus.group.TransactionId;
-import io.murmur.consensus.group.TransactionStep;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionId;
+import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;

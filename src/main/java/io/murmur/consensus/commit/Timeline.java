@@ -1,6 +1,6 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;

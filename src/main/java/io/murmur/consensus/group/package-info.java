@@ -3,9 +3,9 @@
 ///
 /// To follow a `SET`, read these classes in order:
 ///
-/// 1. [GroupCaller], on the client's node, sends the command to the leader and retries it if necessary.
+/// 1. `GroupCaller`, on the client's node, sends the command to the leader and retries it if necessary.
 /// 2. [GroupReplica] receives the command, and later applies the committed log entries to the rows.
-/// 3. [LeaderTerm] executes the command while its replica is the leader. Its comment explains the protocol.
+/// 3. `LeaderTerm` executes the command while its replica is the leader. Its comment explains the protocol.
 ///
 /// The leader executes a command once, on its newest state, and logs the outcome: changed rows and replies, never
 /// commands. So only the leader reads the clock, draws random numbers and runs scripts. A reply waits until

@@ -1,8 +1,8 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.SeenCommands;
-import io.murmur.consensus.group.WaitQueues;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.leader.SeenCommands;
+import io.murmur.consensus.group.leader.WaitQueues;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.machine.Key;

@@ -1,9 +1,9 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.BlockedCalls;
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupSettings;
+import io.murmur.consensus.group.caller.BlockedCalls;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
 import io.murmur.engine.Sequenced;

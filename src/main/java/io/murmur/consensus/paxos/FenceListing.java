@@ -1,6 +1,6 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.machine.Key;

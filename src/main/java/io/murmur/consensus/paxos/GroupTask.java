@@ -1,6 +1,6 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.KeyPages;
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.snapshot.KeyPages;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.resp.Reply;

@@ -1,14 +1,14 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.BlockedCalls;
-import io.murmur.consensus.group.Caller;
-import io.murmur.consensus.group.CallerSettings;
-import io.murmur.consensus.group.CallerStep;
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Requester;
-import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.caller.BlockedCalls;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.caller.CallerSettings;
+import io.murmur.consensus.group.caller.CallerStep;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Requester;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;

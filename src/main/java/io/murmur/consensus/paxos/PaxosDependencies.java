@@ -1,7 +1,7 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.GroupSettings;
-import io.murmur.consensus.group.Rows;
+import io.murmur.consensus.group.leader.GroupSettings;
+import io.murmur.consensus.group.rows.Rows;
 import io.murmur.engine.Engine;
 import io.murmur.machine.NodeId;
 import java.util.random.RandomGenerator;

@@ -1,11 +1,11 @@
 package io.murmur.consensus.paxos;
 
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.Row;
-import io.murmur.consensus.group.RowOnDisk;
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.RowOnDisk;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.machine.Invariant;

@@ -2,7 +2,7 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.Caller;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.Caller;
-import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;

@@ -1,10 +1,10 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.KeyedRow;
-import io.murmur.consensus.group.Row;
-import io.murmur.consensus.group.RowOnDisk;
-import io.murmur.consensus.group.Rows;
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.RowOnDisk;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.consensus.paxos;
 
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;

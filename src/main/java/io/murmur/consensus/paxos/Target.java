@@ -1,6 +1,6 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.HiddenKeys;

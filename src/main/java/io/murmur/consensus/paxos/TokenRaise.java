@@ -1,6 +1,6 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.resp.Replies;

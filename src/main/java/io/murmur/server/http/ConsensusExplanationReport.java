@@ -3,7 +3,7 @@ package io.murmur.server.http;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.consensus.audit.ShownKey;
-import io.murmur.consensus.group.GroupMessage.HeldRow;
+import io.murmur.consensus.group.message.GroupMessage.HeldRow;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.dialogue.Quorums;

@@ -1,8 +1,8 @@
 package io.murmur.server.http;
 
 import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.TransactionsDocument;

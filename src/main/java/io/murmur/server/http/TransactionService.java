@@ -1,8 +1,8 @@
 package io.murmur.server.http;
 
 import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.TransactionHeader;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.message.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.murmur.server.http;
 
 import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.TransactionsDocument;
 import java.util.LinkedHashMap;

@@ -15,7 +15,7 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.murmur.server.redis.connection.LargeArguments;
 import io.murmur.server.redis.connection.MemoryBudget;
-import io.murmur.server.redis.data.ExpiryOptions;
+import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.group.CommandMeter;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.sentinel.Sentinel;

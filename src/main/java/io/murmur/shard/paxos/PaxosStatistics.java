@@ -1,6 +1,6 @@
 package io.murmur.shard.paxos;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.paxos.PaxosMeter;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.murmur.shard.raft;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.murmur.shard.raft;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.NodeId;
 import java.util.function.Function;
 

@@ -1,8 +1,8 @@
 package io.murmur.shard.raft;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.NodeId;
-import io.murmur.shard.ShardView;
+import io.murmur.shard.context.ShardView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.murmur.shard.raft;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftRole;
 import io.murmur.machine.NodeId;

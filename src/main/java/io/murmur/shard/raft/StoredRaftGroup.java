@@ -3,18 +3,18 @@ package io.murmur.shard.raft;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.Checkpoint;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.group.GroupReplica;
-import io.murmur.consensus.group.GroupSettings;
+import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.machine.Safeguards;
-import io.murmur.shard.GroupHost;
-import io.murmur.shard.HostedGroup;
-import io.murmur.shard.ShardSettings;
-import io.murmur.shard.StoredGroup;
+import io.murmur.shard.hosting.GroupHost;
+import io.murmur.shard.hosting.HostedGroup;
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.hosting.StoredGroup;
 import java.util.function.Consumer;
 
 /// A Raft replica at startup, while the log is replayed on top of its checkpoint.

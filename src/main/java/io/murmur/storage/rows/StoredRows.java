@@ -1,12 +1,12 @@
 package io.murmur.storage.rows;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.FrozenRows;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.KeyedRow;
-import io.murmur.consensus.group.Row;
-import io.murmur.consensus.group.Rows;
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.rows.FrozenRows;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;

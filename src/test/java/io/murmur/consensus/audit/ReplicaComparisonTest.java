@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.audit.ComparedReplicas.DifferingKey;
 import io.murmur.consensus.audit.ComparedReplicas.State;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage.Condition;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage.Condition;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.CommitProtocol;
-import io.murmur.consensus.group.CutStep;
-import io.murmur.consensus.group.FrozenGroup;
+import io.murmur.consensus.group.message.CutStep;
+import io.murmur.consensus.group.message.FrozenGroup;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;

@@ -1,5 +1,19 @@
 package io.murmur.consensus.group;
 
+import io.murmur.consensus.group.caller.BlockedCalls;
+import io.murmur.consensus.group.caller.CallerSettings;
+import io.murmur.consensus.group.caller.CallerStep;
+import io.murmur.consensus.group.caller.GroupCaller;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.leader.GroupSettings;
+import io.murmur.consensus.group.message.GroupFormat;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.message.GroupStep;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.state.Checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;

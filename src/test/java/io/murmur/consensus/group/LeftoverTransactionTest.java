@@ -1,5 +1,12 @@
 package io.murmur.consensus.group;
 
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.message.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionId;
+import io.murmur.consensus.group.message.TransactionStep;
+import io.murmur.consensus.group.state.Caller;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,5 +1,11 @@
 package io.murmur.consensus.group;
 
+import io.murmur.consensus.group.rows.FrozenRows;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.RowOnDisk;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Key;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,20 @@
 package io.murmur.consensus.group;
 
+import io.murmur.consensus.group.leader.GroupSettings;
+import io.murmur.consensus.group.locks.LockTable;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.message.GroupStep;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.GroupMessage.Answered;
-import io.murmur.consensus.group.GroupMessage.AskRows;
-import io.murmur.consensus.group.GroupMessage.AttemptId;
-import io.murmur.consensus.group.GroupMessage.Page;
-import io.murmur.consensus.group.GroupMessage.Submit;
-import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.group.message.GroupMessage.Answered;
+import io.murmur.consensus.group.message.GroupMessage.AskRows;
+import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Page;
+import io.murmur.consensus.group.message.GroupMessage.Submit;
+import io.murmur.consensus.group.message.GroupMessage.Watched;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
@@ -31,7 +39,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// A replica of a group whose messages and syncs a test lets through one by one, and a client of its node.
-final class TestGroup implements GroupStep {
+public final class TestGroup implements GroupStep {
 
     private static final long ASKER = 98;
 
@@ -39,7 +47,7 @@ final class TestGroup implements GroupStep {
 
     final NodeId node;
     final TreeSet<NodeId> unreachable = new TreeSet<>();
-    long wallMillis = 1_000_000;
+    public long wallMillis = 1_000_000;
     private final GroupReplica replica;
     final RaftReplica raft;
     /// The keys whose rows a command must wait for, as if they were on disk.
@@ -51,10 +59,10 @@ final class TestGroup implements GroupStep {
     final List<GroupMessage.Announced> announced = new ArrayList<>();
     long roomBytes = Long.MAX_VALUE;
     boolean mayCopy = true;
-    long nanos;
+    public long nanos;
     /// The time that passes between two clock readings of a running command.
     long nanosPerLook;
-    boolean mayTurnTimeBack;
+    public boolean mayTurnTimeBack;
     final TreeSet<NodeId> busy = new TreeSet<>();
     private int unsynced;
     private long asked;
@@ -102,7 +110,7 @@ final class TestGroup implements GroupStep {
                 new SplittableRandom(1));
     }
 
-    static List<TestGroup> three(Safeguards safeguards) {
+    public static List<TestGroup> three(Safeguards safeguards) {
         List<NodeId> members =
                 LongStream.rangeClosed(1, 3).mapToObj(NodeId::new).toList();
         return members.stream()
@@ -111,7 +119,7 @@ final class TestGroup implements GroupStep {
     }
 
     /// Makes this replica lead, with the votes of the others.
-    void lead(TestGroup... voters) {
+    public void lead(TestGroup... voters) {
         for (TestGroup voter : voters) {
             voter.unreachable.addAll(List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
         }
@@ -130,7 +138,7 @@ final class TestGroup implements GroupStep {
     }
 
     /// Submits a command of a client on node `caller`. Command numbers start at 1.
-    void submit(long caller, long number, String... command) {
+    public void submit(long caller, long number, String... command) {
         submit(caller, number, 1, command);
     }
 
@@ -148,12 +156,12 @@ final class TestGroup implements GroupStep {
                 List.of(Request.of(command)));
     }
 
-    void transact(long caller, long number, Request... commands) {
+    public void transact(long caller, long number, Request... commands) {
         send(caller, number, 1, true, List.of(), List.of(commands));
     }
 
     /// Submits a transaction that depends on the version of a key.
-    void transact(long caller, long number, Watched watched, Request command) {
+    public void transact(long caller, long number, Watched watched, Request command) {
         send(caller, number, 1, true, List.of(watched), List.of(command));
     }
 
@@ -202,7 +210,7 @@ final class TestGroup implements GroupStep {
     }
 
     /// Returns the reply to a command, or null if there is none yet.
-    @Nullable
+    public @Nullable
     Reply answer(long caller, long number) {
         return answers.stream()
                 .filter(one -> one.attemptId().caller().node().bits() == caller
@@ -228,7 +236,7 @@ final class TestGroup implements GroupStep {
     /// Submits an operation, and lets these replicas exchange all messages.
     ///
     /// @return the reply; null if there is none yet
-    @Nullable
+    public @Nullable
     Reply ask(GroupOperation operation, List<TestGroup> all) {
         AttemptId name = new AttemptId(new Caller(new NodeId(ASKER), 1), ++asked, 1);
         submit(new Submit(name, 1, 0, false, Client.in(0), null, operation));
@@ -246,7 +254,7 @@ final class TestGroup implements GroupStep {
         }
     }
 
-    static void settle(TestGroup... some) {
+    public static void settle(TestGroup... some) {
         boolean isBusy = true;
         while (isBusy) {
             isBusy = false;
@@ -311,7 +319,7 @@ final class TestGroup implements GroupStep {
         return joining;
     }
 
-    void endBatch() {
+    public void endBatch() {
         replica.endBatch(this);
     }
 
@@ -339,11 +347,11 @@ final class TestGroup implements GroupStep {
         return mayCopy;
     }
 
-    void expire() {
+    public void expire() {
         replica.expire(this);
     }
 
-    boolean has(String key) {
+    public boolean has(String key) {
         return rows.find(Key.of(key)) != null;
     }
 

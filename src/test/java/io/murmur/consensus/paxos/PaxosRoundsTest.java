@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.KeyPages;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.snapshot.KeyPages;
 import io.murmur.consensus.paxos.PaxosMeter.Event;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;

@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.KeyPages;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.snapshot.KeyPages;
 import io.murmur.consensus.paxos.PaxosMessage.Accept;
 import io.murmur.consensus.paxos.PaxosMessage.Prepare;
 import io.murmur.consensus.paxos.PlayedGroup.Sent;

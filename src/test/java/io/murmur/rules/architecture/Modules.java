@@ -88,20 +88,14 @@ final class Modules {
                 "cluster.bootstrap",
                 "resp",
                 "engine");
-        module(
-                "shard",
-                "bytes",
-                "machine",
-                "machine.dialogue",
-                "cluster.ring",
-                "cluster.namespace",
-                "resp",
-                "engine",
-                "consensus",
-                "log",
-                "storage");
-        module("shard.raft", "shard", "bytes", "machine", "cluster.ring", "engine", "consensus", "storage");
-        module("shard.paxos", "shard", "bytes", "machine", "cluster.ring", "engine", "consensus", "storage");
+        shard("shard.context");
+        shard("shard.rows");
+        shard("shard.peers", "shard.context");
+        shard("shard.hosting", "shard.context", "shard.rows", "shard.peers");
+        shard("shard.health", "shard.context", "shard.peers", "shard.hosting");
+        shard("shard", "shard.context", "shard.rows", "shard.peers", "shard.hosting", "shard.health");
+        groupProtocol("shard.raft");
+        groupProtocol("shard.paxos");
         module("access.rules", "bytes", "machine", "resp");
         module("access.exchange", "access.rules", "bytes", "machine");
         module("access", "access.rules", "bytes", "machine", "resp");
@@ -114,6 +108,7 @@ final class Modules {
                 "engine",
                 "consensus",
                 "shard",
+                "shard.context",
                 "access",
                 ANY_CORE,
                 "actor.coordinator",
@@ -130,6 +125,7 @@ final class Modules {
                 "storage",
                 "shard",
                 "consensus",
+                "shard.hosting",
                 "shard.raft",
                 "shard.paxos",
                 "tracking",
@@ -204,6 +200,28 @@ final class Modules {
                 "leaderless.value",
                 "leaderless.replica");
         protocol(name, Stream.concat(below, Stream.of(seen)).toArray(String[]::new));
+    }
+
+    /// Adds a part of the shard, which may also use the consensus protocols, the log and the storage.
+    private static void shard(String name, String... seen) {
+        Stream<String> below =
+                Stream.of("cluster.ring", "cluster.namespace", "resp", "engine", "consensus", "log", "storage");
+        protocol(name, Stream.concat(below, Stream.of(seen)).toArray(String[]::new));
+    }
+
+    /// Adds a protocol that runs on the shard. It reaches the log only through its host.
+    private static void groupProtocol(String name) {
+        module(
+                name,
+                "shard.context",
+                "shard.rows",
+                "shard.hosting",
+                "bytes",
+                "machine",
+                "cluster.ring",
+                "engine",
+                "consensus",
+                "storage");
     }
 
     boolean isOurs(JavaClass type) {

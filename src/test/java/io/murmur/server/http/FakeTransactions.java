@@ -2,9 +2,9 @@ package io.murmur.server.http;
 
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.TransactionHeader;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.TransactionHeader;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.machine.NodeId;
 import java.util.LinkedHashMap;

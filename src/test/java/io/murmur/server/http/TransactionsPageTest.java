@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.TransactionId;
+import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.NodeStatus;
 import java.net.InetAddress;

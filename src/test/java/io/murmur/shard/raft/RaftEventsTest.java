@@ -2,7 +2,7 @@ package io.murmur.shard.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.shard.LoggedEvents;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

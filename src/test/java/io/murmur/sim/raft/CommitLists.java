@@ -1,7 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;

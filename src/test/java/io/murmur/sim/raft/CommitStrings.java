@@ -1,6 +1,6 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.linear.LinearizabilityChecker;
 import io.murmur.linear.Operation;

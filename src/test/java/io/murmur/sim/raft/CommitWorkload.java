@@ -2,9 +2,9 @@ package io.murmur.sim.raft;
 
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.machine.Key;

@@ -2,8 +2,8 @@ package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.GroupFormat;
-import io.murmur.consensus.group.GroupMessage;
+import io.murmur.consensus.group.message.GroupFormat;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.machine.InvariantViolation;

@@ -1,6 +1,6 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;

@@ -1,8 +1,8 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Row;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;

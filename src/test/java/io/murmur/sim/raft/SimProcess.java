@@ -1,6 +1,6 @@
 package io.murmur.sim.raft;
 
-import io.murmur.shard.ShardLoop;
+import io.murmur.shard.context.ShardLoop;
 import io.murmur.sim.World;
 import java.util.ArrayDeque;
 import java.util.SplittableRandom;

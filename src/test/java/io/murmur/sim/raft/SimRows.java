@@ -1,13 +1,13 @@
 package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.FrozenRows;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.KeyedRow;
+import io.murmur.consensus.group.rows.FrozenRows;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.MemoryRows;
-import io.murmur.consensus.group.Row;
-import io.murmur.consensus.group.RowOnDisk;
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.RowOnDisk;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.leaderless.replica.message.Changes;
 import io.murmur.machine.Key;

@@ -3,7 +3,7 @@ package io.murmur.sim.raft;
 import io.murmur.log.Log;
 import io.murmur.log.LogSettings;
 import io.murmur.log.TornDisk;
-import io.murmur.shard.ShardDisk;
+import io.murmur.shard.context.ShardDisk;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;

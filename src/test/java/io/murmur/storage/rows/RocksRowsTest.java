@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.KeyedRow;
-import io.murmur.consensus.group.Row;
-import io.murmur.consensus.group.WantedRows;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;

@@ -7,7 +7,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.data.Arguments;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.tracking.Reader;

@@ -6,7 +6,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.group.MergedPages;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.backup;
 
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Lookups;

@@ -11,7 +11,7 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.InnerCall;
-import io.murmur.server.redis.data.Arguments;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.session.Session;
 import io.murmur.shard.GroupPlan;
 import java.util.List;

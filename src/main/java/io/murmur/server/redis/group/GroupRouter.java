@@ -1,7 +1,7 @@
 package io.murmur.server.redis.group;
 
 import io.murmur.cluster.namespace.Namespace;
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
@@ -13,7 +13,7 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.CommandRoute;
-import io.murmur.server.redis.data.Arguments;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;

@@ -1,10 +1,10 @@
 package io.murmur.server.redis.group;
 
 import io.murmur.cluster.namespace.Namespace;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupRequest;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.engine.keyspace.FlushPermit;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;

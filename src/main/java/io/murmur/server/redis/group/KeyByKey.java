@@ -1,6 +1,6 @@
 package io.murmur.server.redis.group;
 
-import io.murmur.consensus.group.GroupOperation;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
@@ -8,7 +8,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.keyspace;
 
 import io.murmur.consensus.commit.FlushCoordinator;
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -18,9 +18,9 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.Arguments;
-import io.murmur.server.redis.data.DataDependencies;
-import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.command.Arguments;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
+import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;

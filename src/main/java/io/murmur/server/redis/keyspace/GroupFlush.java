@@ -2,11 +2,11 @@ package io.murmur.server.redis.keyspace;
 
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.commit.FlushCoordinator;
-import io.murmur.consensus.group.FlushStep;
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupOperation;
-import io.murmur.consensus.group.GroupRequest;
-import io.murmur.consensus.group.Served;
+import io.murmur.consensus.group.message.FlushStep;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.engine.keys.ListingCommands;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;

@@ -8,7 +8,7 @@ import io.murmur.resp.MatchLimit;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.ArrayList;
 import java.util.List;
 

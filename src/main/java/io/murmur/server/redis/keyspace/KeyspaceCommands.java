@@ -1,6 +1,6 @@
 package io.murmur.server.redis.keyspace;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.MapReader;
@@ -10,8 +10,8 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.InnerCall;
-import io.murmur.server.redis.data.DataDependencies;
-import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
+import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import io.murmur.tracking.Tracking;

@@ -8,7 +8,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.machine.Key;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.DataDependencies;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;

@@ -6,7 +6,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;

@@ -7,7 +7,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.data.FailureReplies;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

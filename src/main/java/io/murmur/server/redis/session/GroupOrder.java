@@ -1,6 +1,6 @@
 package io.murmur.server.redis.session;
 
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

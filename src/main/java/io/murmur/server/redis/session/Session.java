@@ -1,7 +1,7 @@
 package io.murmur.server.redis.session;
 
 import io.murmur.access.rules.User;
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.pubsub.Topic;

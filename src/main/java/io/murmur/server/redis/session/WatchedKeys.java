@@ -1,7 +1,7 @@
 package io.murmur.server.redis.session;
 
-import io.murmur.consensus.group.GroupId;
-import io.murmur.consensus.group.GroupMessage.Watched;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage.Watched;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

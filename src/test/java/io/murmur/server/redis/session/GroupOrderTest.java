@@ -3,7 +3,7 @@ package io.murmur.server.redis.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.cluster.ring.Partitions;
-import io.murmur.consensus.group.GroupId;
+import io.murmur.consensus.group.message.GroupId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,179 @@
+package io.murmur.consensus.group.caller;
+
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.engine.keyspace.Blocked;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The caller's side of blocking commands such as `BLPOP`: tracks the commands for which this node's clients are
+/// waiting. `WaitQueues` is the leader's side. Not thread-safe.
+///
+/// A blocking command is a series of attempts. Each attempt is an ordinary command, which either takes effect once or
+/// gets the reply that there is no data yet. This class starts the next attempt in three cases:
+///
+/// - the leader wakes the client, because one of its keys has changed,
+/// - the group has a new leader,
+/// - a few seconds have passed, because the leader's message may have been lost.
+///
+/// A command times out only between two attempts. An element is therefore never removed for a client that has
+/// received nil. No attempt starts after the client has disconnected or its node has stopped, but an attempt that is
+/// in flight at that time may still remove an element.
+public final class BlockedCalls {
+    /// The longest time between two attempts of a command that the leader does not wake.
+    public static final int RETRY_MILLIS_MAX = 6_000;
+
+    /// The interval at which [#tick] checks the waiting commands.
+    private static final int CHECK_INTERVAL_MILLIS = 50;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// The first element of the reply to an attempt that found no data. No real reply of a blocking command starts
+    /// with this element.
+    private static final Reply NOTHING_YET = new Reply.Bool(false);
+
+    /// Sends one attempt of a blocking command to the group.
+    @FunctionalInterface
+    public interface Attempts {
+        void make(GroupRequest request, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
+    }
+
+    /// A blocking command whose client is waiting.
+    private static final class Waiting {
+        private final long sinceNanos;
+        private final int attemptTimeoutMillis;
+        private GroupRequest request;
+        /// The timeout that the client asked for, as reported by the leader. It is 0 if there is none or it is not
+        /// known yet.
+        private long timeoutMillis;
+        private long retryNanos;
+
+        /// The leader and the timing of the reply to the last attempt, or null while an attempt is in flight.
+        private @Nullable Served served;
+
+        /// Whether the next attempt is due. The leader's wake-up message can arrive before its reply to the current
+        /// attempt.
+        private boolean isWoken;
+
+        private Waiting(GroupRequest request, int attemptTimeoutMillis, long sinceNanos) {
+            this.request = request;
+            this.attemptTimeoutMillis = attemptTimeoutMillis;
+            this.sinceNanos = sinceNanos;
+        }
+    }
+
+    public final Attempts attempts;
+    private final Safeguards safeguards;
+    private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
+    private long nextCheckNanos;
+
+    public BlockedCalls(Attempts attempts, Safeguards safeguards) {
+        this.safeguards = safeguards;
+        this.attempts = attempts;
+    }
+
+    /// Builds the leader's reply to an attempt that found no data. The reply lists [#NOTHING_YET], the client's
+    /// timeout, and the arguments of the command for the next attempt.
+    public static Reply replyTo(Blocked blocked) {
+        List<Reply> parts = new ArrayList<>(List.of(NOTHING_YET, Reply.number(blocked.timeoutMillis())));
+        for (int i = 0; i < blocked.again().size(); i++) {
+            parts.add(Reply.bulk(blocked.again().at(i)));
+        }
+        return new Reply.Array(parts);
+    }
+
+    public boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /// Registers a blocking command and sends its first attempt.
+    ///
+    /// @param attemptTimeoutMillis the timeout of each single attempt
+    public void begin(GroupRequest request, int attemptTimeoutMillis, CallerStep step) {
+        nextCheckNanos = waiting.isEmpty() ? step.now().nanos() : nextCheckNanos;
+        waiting.put(request.id(), new Waiting(request, attemptTimeoutMillis, step.now().nanos()));
+        attempts.make(request, new GroupMessage.Waiter(request.id(), 0), attemptTimeoutMillis, step);
+    }
+
+    /// Handles the reply to an attempt. Passes a real reply on to the client, and otherwise lets the command wait for
+    /// its next attempt.
+    ///
+    /// @param wasResent whether the attempt was sent more than once. The reply may then come from the log, in which
+    ///     case the leader has not registered the waiting client. The next attempt therefore starts immediately
+    public void answered(long id, Reply reply, Served served, boolean wasResent, CallerStep step) {
+        Waiting command = Objects.requireNonNull(waiting.get(id));
+        if (!(reply instanceof Reply.Array(var parts))
+                || parts.isEmpty()
+                || !parts.getFirst().equals(NOTHING_YET)) {
+            end(id);
+            step.answer(id, reply, served);
+            return;
+        }
+        command.timeoutMillis = ((Reply.Int) parts.get(1)).value();
+        command.request = command.request.with(new GroupOperation.Command(Request.ofBytes(
+                parts.stream().skip(2).map(part -> ((Reply.Bulk) part).bytes()).toArray(byte[][]::new))));
+        command.served = served;
+        command.isWoken |= wasResent;
+        // Spread the retries, so that clients that arrived together do not all retry at the same moment.
+        command.retryNanos =
+                step.now().nanosAfterMillis(RETRY_MILLIS_MAX - Math.floorMod(id * CHECK_INTERVAL_MILLIS, RETRY_MILLIS_MAX / 2));
+        advance(command, step);
+    }
+
+    /// Forgets a command without replying to its client.
+    public void end(long id) {
+        waiting.remove(id);
+    }
+
+    /// Handles the leader's message that the command can now succeed.
+    public void wake(long id, CallerStep step) {
+        Waiting command = waiting.get(id);
+        if (command != null) {
+            command.isWoken = true;
+            advance(command, step);
+        }
+    }
+
+    /// Ends the commands that have timed out, and retries those whose next attempt is due.
+    ///
+    /// @param leader the replica to which this node currently sends commands
+    public void tick(NodeId leader, CallerStep step) {
+        if (!waiting.isEmpty() && step.now().hasReached(nextCheckNanos)) {
+            nextCheckNanos = step.now().nanosAfterMillis(CHECK_INTERVAL_MILLIS);
+            for (Waiting command : List.copyOf(waiting.values())) {
+                command.isWoken |= command.served != null && !command.served.leader().equals(leader);
+                advance(command, step);
+            }
+        }
+    }
+
+    /// Ends the command, starts its next attempt, or leaves it waiting.
+    private void advance(Waiting command, CallerStep step) {
+        Served served = command.served;
+        long id = command.request.id();
+        long waitedMillis = (step.now().nanos() - command.sinceNanos) / NANOS_PER_MILLI;
+        boolean hasTimedOut = command.timeoutMillis > 0 && waitedMillis >= command.timeoutMillis;
+        if (served == null) {
+            if (hasTimedOut && !safeguards.has(Safeguard.END_WAIT_BETWEEN_ATTEMPTS)) {
+                end(id);
+                step.answer(id, Replies.NULL_ARRAY, new Served(new NodeId(0), 0));
+            }
+        } else if (hasTimedOut || !step.isAwaited(id)) {
+            end(id);
+            step.answer(id, Replies.NULL_ARRAY, served);
+        } else if (command.isWoken || step.now().hasReached(command.retryNanos)) {
+            command.isWoken = false;
+            command.served = null;
+            attempts.make(command.request, new GroupMessage.Waiter(id, waitedMillis), command.attemptTimeoutMillis, step);
+        }
+    }
+}

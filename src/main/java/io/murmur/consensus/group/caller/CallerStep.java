@@ -1,0 +1,50 @@
+package io.murmur.consensus.group.caller;
+
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.resp.Reply;
+
+/// The environment of a [Requester] such as [GroupCaller] during one step, that is, while it handles one input. It
+/// provides the time and the reachability of nodes, and accepts messages to replicas and replies to clients.
+public interface CallerStep {
+
+    Now now();
+
+    /// Returns the time at which the reply that is being handled reached this node.
+    default long replyArrivedNanos() {
+        return now().nanos();
+    }
+
+    /// Returns an object that records when the messages of this step leave the node.
+    default Departure departure() {
+        Departure immediate = new Departure();
+        immediate.leave(now().nanos());
+        return immediate;
+    }
+
+    /// Returns whether this node has recently received a message from `node`.
+    boolean isReachable(NodeId node);
+
+    /// Returns whether replies from `node` are late because that node or this one is busy with other commands.
+    default boolean isDelayed(NodeId node) {
+        return false;
+    }
+
+    void send(NodeId to, Message message);
+
+    /// Delivers the reply to the client's request with this id.
+    void answer(long id, Reply reply, Served served);
+
+    /// Reports that the request with this id got no reply in time.
+    ///
+    /// @param mayHaveRun whether the request may have taken effect, or may still take effect
+    void giveUp(long id, boolean mayHaveRun);
+
+    /// Returns whether the client of a blocking command is still connected and waiting.
+    boolean isAwaited(long id);
+
+    /// Delivers a published message or a keyspace event to the subscribers on this node.
+    void deliver(Notice notice);
+}

@@ -1,0 +1,28 @@
+package io.murmur.consensus.group.caller;
+
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.machine.NodeId;
+import java.util.List;
+
+/// The client's side of a group: sends the commands of a node's clients to the group's replicas, and resends them
+/// until they get a reply or time out. Each protocol has its own implementation. [GroupCaller] is the one for Raft.
+public interface Requester {
+
+    /// Sends a client's request. The reply or the timeout is reported through a later [CallerStep].
+    void submit(GroupRequest request, int timeoutMillis, CallerStep step);
+
+    /// Handles a message from a replica.
+    void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step);
+
+    /// Adopts a new list of the group's voting replicas.
+    void follow(List<NodeId> next, CallerStep step);
+
+    /// Notes that the group no longer exists. Open requests end when they time out.
+    default void drop() {}
+
+    /// Returns whether [#tick] has to be called.
+    boolean needsTicks();
+
+    /// Handles timeouts and resends.
+    void tick(CallerStep step);
+}

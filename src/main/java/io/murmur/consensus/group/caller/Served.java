@@ -1,0 +1,59 @@
+package io.murmur.consensus.group.caller;
+
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.trace.Span;
+import java.util.List;
+
+/// Tells which leader replied to a command, and where the command's time went. The client's node uses it for latency
+/// tracing.
+///
+/// @param nanos the total time that the command spent at the leader
+/// @param queuedNanos the part of `nanos` in which the command waited for the leader's thread or disk
+/// @param ranNanos the part of `nanos` in which the command was executed
+/// @param linkNanos the network time to the leader and back
+/// @param rounds the named protocol rounds within `nanos`, in order. Empty for a command of a single Raft group
+public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos, long linkNanos, List<Span> rounds) {
+
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    public Served {
+        rounds = List.copyOf(rounds);
+    }
+
+    public Served(NodeId leader, long nanos, long queuedNanos, long ranNanos, long linkNanos) {
+        this(leader, nanos, queuedNanos, ranNanos, linkNanos, List.of());
+    }
+
+    public Served(NodeId leader, long nanos) {
+        this(leader, nanos, 0, 0, 0);
+    }
+
+    /// Returns the times that a leader has reported in its reply.
+    static Served of(NodeId leader, GroupMessage.Answered answered) {
+        return new Served(
+                leader,
+                answered.micros() * NANOS_PER_MICRO,
+                answered.queuedMicros() * NANOS_PER_MICRO,
+                answered.ranMicros() * NANOS_PER_MICRO,
+                0);
+    }
+
+    /// Returns a copy that includes the network time to a leader on another node. A busy leader can only estimate how
+    /// long a command waited in its socket, so the leader's times are capped at the measured round trip.
+    ///
+    /// @param elapsedNanos the time from sending the command until now
+    /// @param roundTripNanos the time from sending the command until its reply reached this node
+    Served withNetworkTime(long elapsedNanos, long roundTripNanos) {
+        long atLeader = Math.min(nanos, elapsedNanos);
+        long ran = Math.min(ranNanos, atLeader);
+        long queued = Math.max(0, queuedNanos - (nanos - atLeader));
+        return new Served(leader, atLeader, queued, ran, Math.max(0, roundTripNanos - atLeader));
+    }
+
+    /// Returns the time spent waiting for a majority, either to persist the command's changes or to confirm the
+    /// leader. Returns 0 if the command has named rounds.
+    public long majorityNanos() {
+        return rounds.isEmpty() ? Math.max(0, nanos - queuedNanos - ranNanos) : 0;
+    }
+}

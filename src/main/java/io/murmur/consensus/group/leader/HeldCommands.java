@@ -1,0 +1,144 @@
+package io.murmur.consensus.group.leader;
+
+import io.murmur.consensus.group.message.GroupStep;
+import io.murmur.consensus.group.message.TransactionId;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Submit;
+import io.murmur.machine.LookupTable;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Holds the commands that a leader cannot execute yet, because they wait for rows from disk or for a lock. The later
+/// commands of the same connection queue behind a waiting command, so that they stay in order. Other connections do
+/// not wait. Each [LeaderTerm] has one instance. Not thread-safe.
+final class HeldCommands {
+
+    /// A command that has arrived at the leader.
+    ///
+    /// @param arrivedNanos the time of its arrival at this node
+    /// @param sequence the value of `LockTable.sequence` at its arrival
+    record Arrived(Submit submit, long arrivedNanos, long sequence) {}
+
+    /// The reason why a command has to wait.
+    sealed interface Obstacle {}
+
+    /// The command needs rows that are being read from disk.
+    record OnDisk(WantedRows rows) implements Obstacle {}
+
+    /// The command needs a key that a transaction has locked.
+    ///
+    /// @param holder the transaction that holds the lock
+    /// @param caller the caller that sent the command
+    /// @param untilNanos the time at which the command stops waiting and fails
+    record Locked(TransactionId holder, Caller caller, long untilNanos) implements Obstacle {}
+
+    /// Executes held commands.
+    @FunctionalInterface
+    interface Runner {
+        /// Tries to execute a command. Returns null if the command has been handled, and otherwise the reason why it
+        /// has to wait.
+        ///
+        /// @param loads the number of different obstacles, usually rows on disk, for which the command has already
+        ///     waited
+        @Nullable
+        Obstacle run(Arrived command, int loads);
+    }
+
+    /// The held commands of one connection, in order. Only the first command has an obstacle.
+    private static final class ConnectionQueue {
+        private final ArrayDeque<Arrived> commands = new ArrayDeque<>();
+        /// The obstacle of the first command, or null if that command has not been tried yet.
+        private @Nullable Obstacle obstacle;
+
+        private int loads;
+    }
+
+    /// Identifies a command across its attempts.
+    private record CommandId(Caller caller, long number) {}
+
+    /// The queues, in the order in which they get their next turn.
+    private final ArrayDeque<ConnectionQueue> queues = new ArrayDeque<>();
+    private final LookupTable<CommandId, ConnectionQueue> queueByCommand = new LookupTable<>();
+
+    boolean isEmpty() {
+        return queues.isEmpty();
+    }
+
+    boolean waitsForPage() {
+        return queues.stream().anyMatch(queue -> queue.obstacle instanceof OnDisk(var rows) && rows.isPage());
+    }
+
+    /// Holds a command that has to wait, as the first of a new queue.
+    void add(Arrived command, Obstacle obstacle) {
+        ConnectionQueue queue = new ConnectionQueue();
+        queue.obstacle = obstacle;
+        queue.loads = 1;
+        queues.add(queue);
+        enqueue(queue, command);
+    }
+
+    /// Holds a command if the previous command of its connection is held, and returns whether it did so.
+    boolean addIfPredecessorHeld(Arrived command) {
+        Submit submit = command.submit();
+        ConnectionQueue queue = queues.isEmpty() ? null : queueByCommand.get(new CommandId(submit.attemptId().caller(), submit.after()));
+        if (queue != null) {
+            enqueue(queue, command);
+        }
+        return queue != null;
+    }
+
+    private void enqueue(ConnectionQueue queue, Arrived command) {
+        queue.commands.add(command);
+        queueByCommand.put(idOf(command), queue);
+    }
+
+    private static CommandId idOf(Arrived command) {
+        AttemptId attemptId = command.submit().attemptId();
+        return new CommandId(attemptId.caller(), attemptId.number());
+    }
+
+    /// Executes the commands whose obstacles are gone, as long as the shard's batch has capacity. The next call
+    /// starts with the connections that did not get a turn.
+    ///
+    /// @param persists tests whether an obstacle still exists
+    void resume(GroupStep step, Predicate<Obstacle> persists, Runner runner) {
+        for (int left = queues.size(); left > 0 && step.hasRoom(); left--) {
+            ConnectionQueue queue = queues.remove();
+            if (queue.obstacle == null || !persists.test(queue.obstacle)) {
+                resume(queue, step, runner);
+            }
+            if (!queue.commands.isEmpty()) {
+                queues.add(queue);
+            }
+        }
+    }
+
+    private void resume(ConnectionQueue queue, GroupStep step, Runner runner) {
+        while (!queue.commands.isEmpty() && step.hasRoom()) {
+            Obstacle nextObstacle = runner.run(queue.commands.getFirst(), queue.loads);
+            if (nextObstacle != null) {
+                queue.loads += nextObstacle.equals(queue.obstacle) ? 0 : 1;
+                queue.obstacle = nextObstacle;
+                return;
+            }
+            queueByCommand.remove(idOf(queue.commands.remove()));
+            queue.obstacle = null;
+            queue.loads = 0;
+        }
+    }
+
+    /// Removes all commands and returns their ids.
+    List<AttemptId> clear() {
+        List<AttemptId> names = queues.stream()
+                .flatMap(queue -> queue.commands.stream())
+                .map(command -> command.submit().attemptId())
+                .toList();
+        queues.clear();
+        queueByCommand.clear();
+        return names;
+    }
+}

@@ -1,0 +1,95 @@
+package io.murmur.consensus.group.leader;
+
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+/// Detects whether keys have changed, for `WATCH` and for transactions across groups. Each [LeaderTerm] has one
+/// instance. Not thread-safe.
+///
+/// The *version* of an existing key is the log index of its last change. An absent key has the negative version `-1 -
+/// index`, where `index` is a committed log index at which the key was absent.
+final class KeyVersions {
+
+    /// The log index that stands for a key without a row.
+    static final long NO_ROW = -1;
+
+    private final RaftReplica raft;
+    private final ToLongFunction<Key> rowIndex;
+    private final DeletedKeys deleted;
+    private final Safeguards safeguards;
+
+    /// Creates the instance for a term that is just starting.
+    ///
+    /// @param rowIndex returns the log index of a key's newest row, committed or not, or [#NO_ROW]
+    KeyVersions(RaftReplica raft, ToLongFunction<Key> rowIndex, Safeguards safeguards) {
+        this.raft = raft;
+        this.rowIndex = rowIndex;
+        this.deleted = new DeletedKeys(raft.lastIndex());
+        this.safeguards = safeguards;
+    }
+
+    void noteDeleted(Key key, long index) {
+        deleted.add(key, index);
+    }
+
+    /// Returns the lowest log index from which this class should be asked about later changes. The index is usually
+    /// committed already.
+    long baseIndex() {
+        return Math.max(raft.commitIndex(), deleted.forgottenIndex());
+    }
+
+    /// Executes `WATCH`, and returns the versions of its keys.
+    ///
+    /// @param committed returns a log index that includes all lookups so far, and that is committed before the reply
+    ///     is sent
+    Reply watch(Request command, int database, Workspace keys, LongSupplier committed) {
+        List<Key> watched = IntStream.range(1, command.size())
+                .mapToObj(at -> Key.in(database, command.at(at)))
+                .toList();
+        // The lookups delete expired keys now, so that their deletion does not count as a change after the WATCH.
+        watched.forEach(keys::has);
+        long index =
+                Math.max(committed.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
+        return new Reply.Array(watched.stream()
+                .map(key -> Reply.number(versionOf(key, keys, -1 - index)))
+                .toList());
+    }
+
+    private long versionOf(Key key, Workspace keys, long ifAbsent) {
+        Item item = keys.find(key);
+        if (item == null) {
+            return ifAbsent;
+        } else if (keys.changes().containsKey(key) || keys.hasReached(item.dueAt())) {
+            // Fields of the hash have expired. The earliest entry that can remove them is the next one.
+            return raft.lastIndex() + 1;
+        }
+        return rowIndex.applyAsLong(key);
+    }
+
+    /// Returns whether a watched key may have changed since its `WATCH`.
+    boolean hasChanged(GroupMessage.Watched watched, Workspace keys) {
+        Key key = watched.key();
+        if (watched.version() >= 0) {
+            return versionOf(key, keys, NO_ROW) != watched.version();
+        }
+        // The key was absent. If it has a row now, it was created, even if the lookup finds it expired.
+        return keys.has(key) || !isUnchangedSince(-1 - watched.version(), key);
+    }
+
+    /// Returns true if the key was certainly not written or deleted after the committed entry at `index`.
+    boolean isUnchangedSince(long index, Key key) {
+        long written = rowIndex.applyAsLong(key);
+        return written == NO_ROW ? deleted.isUntouchedSince(index, key) : written <= index;
+    }
+}

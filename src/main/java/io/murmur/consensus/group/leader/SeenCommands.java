@@ -1,0 +1,174 @@
+package io.murmur.consensus.group.leader;
+
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.state.OpenCommands;
+import io.murmur.consensus.group.state.Result;
+import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Submit;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.NodeId;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Tracks the commands that this replica has received and whose callers may still await a reply. Unlike
+/// `ResultMemory`, this state is neither replicated nor stored. Not thread-safe.
+///
+/// It has three purposes:
+///
+/// - It detects duplicate and outdated messages, so that each attempt is handled at most once.
+/// - It keeps the replies of commands that changed nothing, which are not in the log. If a later command of the same
+///   connection changes data, the leader logs these replies with it. Otherwise a retry of the earlier command could
+///   be executed after the later one.
+/// - It adds up the size of the replies that each caller has not confirmed yet, for flow control.
+public final class SeenCommands {
+
+    /// The state of one command.
+    private static final class Seen {
+        /// The highest attempt that has arrived.
+        private int attempt;
+        /// The number of the previous command of the same connection, or 0.
+        private long after;
+        /// The term in which this replica executed the command, or 0 if it has not.
+        private long term;
+        /// The reply if the command has been executed but not logged, and otherwise null.
+        private @Nullable Reply unlogged;
+        private long replyBytes;
+
+        private Seen(int attempt, long after) {
+            this.attempt = attempt;
+            this.after = after;
+        }
+    }
+
+    /// The commands of the latest process of one node.
+    private static final class CallerState {
+        private final OpenCommands<Seen> commands;
+        /// The total size of the replies to `commands`.
+        private long replyBytes;
+        /// The highest start number among the processes that this one has replaced, or 0 if there were none.
+        private final long replacedStart;
+
+        private CallerState(Caller caller, long replacedStart) {
+            this.commands = new OpenCommands<>(caller);
+            this.replacedStart = replacedStart;
+        }
+
+        private void forgetBelow(long floor) {
+            for (int i = 0; i < commands.size() && commands.numberAt(i) < floor; i++) {
+                replyBytes -= commands.valueAt(i).replyBytes;
+            }
+            commands.raiseFloor(floor);
+        }
+    }
+
+    private final LookupTable<NodeId, CallerState> processes = new LookupTable<>();
+
+    /// Records the arrival of a command.
+    ///
+    /// @return false if the command must not be handled: this attempt or a later one has arrived before, the command
+    ///     is below its caller's floor, or the caller's node has used a higher start number
+    public boolean add(Submit submit) {
+        AttemptId attemptId = submit.attemptId();
+        CallerState process = processes.get(attemptId.caller().node());
+        if (process == null || process.commands.start < attemptId.caller().start()) {
+            process = new CallerState(attemptId.caller(), process == null ? 0 : process.commands.start);
+            processes.put(attemptId.caller().node(), process);
+        }
+        if (process.commands.start > attemptId.caller().start()) {
+            return false;
+        }
+        process.forgetBelow(submit.floor());
+        Seen seen = process.commands.get(attemptId.number());
+        if (attemptId.number() < process.commands.floor() || (seen != null && seen.attempt >= attemptId.attempt())) {
+            return false;
+        }
+        if (seen == null) {
+            process.commands.put(attemptId.number(), new Seen(attemptId.attempt(), submit.after()));
+        } else {
+            seen.attempt = attemptId.attempt();
+            seen.after = submit.after();
+        }
+        return true;
+    }
+
+    /// Returns the refusal to send if another process of the caller's node has used a higher start number, and
+    /// otherwise null.
+    public GroupMessage.@Nullable Outdated outdated(AttemptId attemptId) {
+        CallerState process = processes.get(attemptId.caller().node());
+        long start = attemptId.caller().start();
+        return process == null || process.commands.start <= start
+                ? null
+                : new GroupMessage.Outdated(attemptId, start <= process.replacedStart, process.commands.start);
+    }
+
+    /// Returns the reply of a command that this replica executed in `term` without logging it, or null if there is
+    /// none.
+    @Nullable
+    Reply unloggedReply(AttemptId attemptId, long term) {
+        Seen seen = find(attemptId.caller(), attemptId.number());
+        return seen != null && seen.term == term ? seen.unlogged : null;
+    }
+
+    private @Nullable Seen find(Caller caller, long number) {
+        CallerState process = processes.get(caller.node());
+        return process == null || process.commands.start != caller.start() ? null : process.commands.get(number);
+    }
+
+    /// Records that a command has been executed.
+    ///
+    /// @param isLogged whether the reply is stored in a log entry
+    public void noteExecuted(AttemptId attemptId, long term, Reply reply, boolean isLogged) {
+        CallerState process = processes.get(attemptId.caller().node());
+        Seen seen = find(attemptId.caller(), attemptId.number());
+        if (process != null && seen != null) {
+            seen.term = term;
+            seen.unlogged = isLogged ? null : reply;
+            process.replyBytes -= seen.replyBytes;
+            seen.replyBytes = Replies.weightOf(reply);
+            process.replyBytes += seen.replyBytes;
+        }
+    }
+
+    /// Returns the total size of the replies that the caller has not confirmed yet. A caller confirms replies by
+    /// sending a higher floor.
+    public long unconfirmedBytes(Caller caller) {
+        CallerState process = processes.get(caller.node());
+        return process == null || process.commands.start != caller.start() ? 0 : process.replyBytes;
+    }
+
+    /// Returns whether this replica executed a command in `term`.
+    boolean hasRun(Caller caller, long number, long term) {
+        Seen seen = find(caller, number);
+        return seen != null && seen.term == term;
+    }
+
+    /// Returns the total size of the replies that [#takeUnlogged] would return.
+    long unloggedBytes(Caller caller, long after, long term) {
+        long bytes = 0;
+        Seen seen = find(caller, after);
+        while (seen != null && seen.term == term && seen.unlogged != null) {
+            bytes += Replies.weightOf(seen.unlogged);
+            seen = find(caller, seen.after);
+        }
+        return bytes;
+    }
+
+    /// Returns the unlogged replies of the command with the number `after` and of its predecessors on the same
+    /// connection. Marks them as logged, so the leader must add them to the log.
+    List<Result> takeUnlogged(Caller caller, long floor, long after, long term) {
+        List<Result> results = new ArrayList<>();
+        long number = after;
+        Seen seen = find(caller, number);
+        while (seen != null && seen.term == term && seen.unlogged != null) {
+            results.add(new Result(caller, number, floor, seen.unlogged));
+            seen.unlogged = null;
+            number = seen.after;
+            seen = find(caller, number);
+        }
+        return results;
+    }
+}

@@ -1,0 +1,57 @@
+package io.murmur.consensus.group.message;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The reply of a group to [CutStep#FREEZE]. It describes the group at the moment at which a backup froze its rows.
+///
+/// @param mark the group's reply to the [CutStep#HOLD] that was in effect until the freeze
+/// @param wallMillis the group's time, which decides which keys have expired
+/// @param lastToken the last fencing token that the group has issued, or 0
+/// @param prepared the transactions that the group has prepared, but not yet committed or aborted
+/// @param committed the transactions that the group has committed as their home group, and still remembers
+public record FrozenGroup(
+        long mark, long wallMillis, long lastToken, List<TransactionId> prepared, List<TransactionId> committed) {
+
+    public Reply asReply() {
+        BytesWriter out = new BytesWriter(0).i64(mark).i64(wallMillis).i64(lastToken);
+        write(prepared, out);
+        write(committed, out);
+        return Reply.bulk(out.toByteArray());
+    }
+
+    private static void write(List<TransactionId> ids, BytesWriter out) {
+        out.varint(ids.size());
+        ids.forEach(id -> id.writeTo(out));
+    }
+
+    /// Decodes the bytes of a reply.
+    public static FrozenGroup of(byte[] reply) {
+        BytesReader in = new BytesReader(reply);
+        return new FrozenGroup(
+                in.i64(),
+                in.i64(),
+                in.i64(),
+                StepFormat.readList(in, TransactionId::readFrom),
+                StepFormat.readList(in, TransactionId::readFrom));
+    }
+
+    /// Returns the argument of [CutStep#COMMIT] for each group of a cut. The argument lists the transactions that are
+    /// prepared in that group and committed in their home group. It is empty if there are none.
+    public static List<Value> commitsOf(List<FrozenGroup> groups) {
+        Set<TransactionId> committed = new LinkedHashSet<>();
+        groups.forEach(group -> committed.addAll(group.committed()));
+        return groups.stream()
+                .map(group -> {
+                    BytesWriter ids = new BytesWriter(0);
+                    group.prepared().stream().filter(committed::contains).forEach(id -> id.writeTo(ids));
+                    return Value.ofOwned(ids.toByteArray());
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,133 @@
+package io.murmur.consensus.group.message;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// An operation that a group executes as a unit: a client's command or transaction, or one step of a longer procedure
+/// such as a backup. Between nodes, operations are encoded as lists of Redis commands ([#commands]), because released
+/// versions expect that format.
+public sealed interface GroupOperation
+        permits GroupOperation.Command,
+                GroupOperation.Transaction,
+                GroupOperation.Watch,
+                GroupOperation.Walk,
+                GroupOperation.Cut,
+                FlushStep,
+                TransactionStep,
+                CrossGroup {
+
+    /// A single command for the engine. It may be a script.
+    record Command(Request command) implements GroupOperation {}
+
+    /// The commands between `MULTI` and `EXEC`.
+    ///
+    /// @param watched the keys that must not have changed since a `WATCH`. If one has changed, the reply is nil and
+    ///     no command is executed
+    record Transaction(List<Request> commands, List<GroupMessage.Watched> watched) implements GroupOperation {
+
+        public Transaction {
+            commands = List.copyOf(commands);
+            watched = List.copyOf(watched);
+        }
+    }
+
+    /// A `WATCH` command. The reply lists the version of each of its keys.
+    record Watch(Request command) implements GroupOperation {
+
+        /// Creates a `WATCH` for keys that are all in the same database.
+        public static Watch of(List<Key> keys) {
+            Stream<byte[]> arguments = Stream.concat(
+                    Stream.of(Value.of("WATCH").bytes()), keys.stream().map(Key::name));
+            return new Watch(Request.ofBytes(arguments.toArray(byte[][]::new)));
+        }
+    }
+
+    /// An operation that iterates over the keys of the group in the order of their hashes. `KeyPages` executes it.
+    /// Clients cannot send it directly.
+    sealed interface Walk extends GroupOperation {
+        long fromHash();
+    }
+
+    /// Lists one page of the keys of a database.
+    record ListKeys(long fromHash, long limit, long database) implements Walk {}
+
+    /// Counts the keys of each database among the next `rows` rows.
+    ///
+    /// @param databases the set of databases to count. Leaders of release `b0c0f80f` count all databases
+    record CountKeys(long fromHash, long rows, int databases) implements Walk {
+        public CountKeys(long fromHash, long rows) {
+            this(fromHash, rows, Key.ALL_DATABASES);
+        }
+    }
+
+    /// A [CutStep] of a backup. Clients cannot send it.
+    record Cut(Request command) implements GroupOperation {}
+
+    /// Returns the commands of the operation. Every operation except a [TransactionStep] is sent between nodes in
+    /// this form.
+    default List<Request> commands() {
+        return switch (this) {
+            case Command(var command) -> List.of(command);
+            case Transaction(var commands, _) -> commands;
+            case Watch(var command) -> List.of(command);
+            case Cut(var command) -> List.of(command);
+            case TransactionStep.Prepare prepare -> prepare.part().commands();
+            case TransactionStep.PrepareAt prepare -> prepare.part().commands();
+            case TransactionStep.Read read -> read.part().commands();
+            case FlushStep step -> List.of(step.asCommand());
+            case TransactionStep _ -> List.of();
+            case CrossGroup crossGroup ->
+                crossGroup.keyed().stream().map(CrossGroup.KeyedCommand::command).toList();
+            case ListKeys(var from, var limit, var database) ->
+                List.of(Request.of("KV.LIST", Long.toString(from), Long.toString(limit), Long.toString(database)));
+            case CountKeys(var from, var rows, var databases) ->
+                List.of(
+                        databases == Key.ALL_DATABASES
+                                ? Request.of("KV.COUNT", Long.toString(from), Long.toString(rows))
+                                : Request.of(
+                                        "KV.COUNT",
+                                        Long.toString(from),
+                                        Long.toString(rows),
+                                        Integer.toString(databases)));
+        };
+    }
+
+    /// Rebuilds an operation from the commands that another node has sent.
+    ///
+    /// @throws MalformedBytes if the arguments do not describe an operation
+    static GroupOperation of(boolean isTransaction, List<GroupMessage.Watched> watched, List<Request> commands) {
+        if (isTransaction) {
+            return new Transaction(commands, watched);
+        } else if (commands.size() != 1 || !watched.isEmpty()) {
+            throw new MalformedBytes("only a transaction can have several commands or watched keys");
+        }
+        try {
+            return ofSingle(commands.getFirst());
+        } catch (CommandError notANumber) {
+            // Nodes write these numbers, not clients. An invalid number means that the message is damaged.
+            throw new MalformedBytes(String.valueOf(notANumber.getMessage()));
+        }
+    }
+
+    private static GroupOperation ofSingle(Request only) {
+        if (only.is(0, "WATCH")) {
+            return new Watch(only);
+        } else if (only.is(0, CutStep.COMMAND) && only.size() > 2) {
+            return new Cut(only);
+        } else if (only.is(0, FlushStep.COMMAND) && only.size() == 4) {
+            return FlushStep.of(only);
+        } else if (only.is(0, "KV.LIST") && only.size() == 4) {
+            return new ListKeys(only.number(1), only.number(2), only.number(3));
+        } else if (only.is(0, "KV.COUNT") && only.size() == 3) {
+            return new CountKeys(only.number(1), only.number(2));
+        } else if (only.is(0, "KV.COUNT") && only.size() == 4) {
+            return new CountKeys(only.number(1), only.number(2), (int) only.number(3) & Key.ALL_DATABASES);
+        }
+        return new Command(only);
+    }
+}

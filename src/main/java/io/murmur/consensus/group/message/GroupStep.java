@@ -1,0 +1,49 @@
+package io.murmur.consensus.group.message;
+
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.raft.RaftStep;
+
+/// The environment of a `GroupReplica` during one step, that is, while it handles one input. It extends [RaftStep]
+/// with background reads, clocks for latency measurements, and the limits of the shard's batch.
+public interface GroupStep extends RaftStep {
+
+    /// Starts to read rows from disk in the background. `GroupReplica.loaded` is called when they are in memory.
+    void load(WantedRows wanted);
+
+    /// Returns whether a [#load] of these rows is still in progress.
+    default boolean isLoading(WantedRows wanted) {
+        return false;
+    }
+
+    /// Returns the time at which the message that is being handled reached this node.
+    default long arrivedNanos() {
+        return now().nanos();
+    }
+
+    /// Returns the duration of the last sync of this node's log. Messages that waited unread during that sync count
+    /// as having arrived before it.
+    default long lastSyncNanos() {
+        return 0;
+    }
+
+    /// Sends the notices of a committed entry to all nodes, including this one.
+    void announce(GroupMessage.Announced announced);
+
+    /// Reports that a command has added about this number of bytes to the open batch.
+    default void noteBatchGrowth(long bytes) {}
+
+    /// Returns whether this node's rate limit for copying groups allows another snapshot page.
+    default boolean mayCopy() {
+        return true;
+    }
+
+    /// Returns the monotonic time. Unlike [#now], it advances during the step, for example while a long command runs.
+    default long runningNanos() {
+        return now().nanos();
+    }
+
+    /// Returns whether the shard's batch has capacity for another command before the log is written.
+    default boolean hasRoom() {
+        return true;
+    }
+}

@@ -1,0 +1,55 @@
+package io.murmur.consensus.group.rows;
+
+import io.murmur.machine.Key;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The committed rows of a group: the storage to which a replica applies its log. The shard implements it with
+/// changes in memory on top of RocksDB.
+///
+/// The methods whose names end in `InMemory` are for commands, which must not block the shard's thread on a slow
+/// disk. The other reads may block.
+public interface Rows {
+
+    /// The size of a page in bytes. A page ends after the row with which it reaches this size.
+    int PAGE_BYTES = 1 << 20;
+
+    /// Returns the row of a key, or null if there is none.
+    @Nullable
+    Row find(Key key);
+
+    /// Works like [#find], but does not wait for a slow disk.
+    ///
+    /// @throws RowOnDisk if the row is not in memory and the disk is slow
+    @Nullable
+    Row findInMemory(Key key);
+
+    /// Returns false if the key's value certainly has no pages, that is, no further rows. Never reads the disk.
+    boolean mayHavePages(Key key);
+
+    void put(Key key, Row row);
+
+    /// Works like [#put], for a row that will probably be read again. The row is cached even if it is new.
+    default void putAndCache(Key key, Row row) {
+        put(key, row);
+    }
+
+    void remove(Key key);
+
+    /// Returns keys whose expiry time has been reached at `wallMillis`.
+    ///
+    /// @param limit the most keys to return
+    List<Key> expiredBy(long wallMillis, int limit);
+
+    /// Returns a page of rows in the order of their keys. Large rows make the page shorter than its limit. Only the
+    /// last page is empty.
+    List<KeyedRow> after(WantedRows page);
+
+    /// Works like [#after], but does not wait for the disk.
+    ///
+    /// @throws RowOnDisk if the page has to be loaded first
+    List<KeyedRow> afterInMemory(WantedRows page);
+
+    /// Returns a point-in-time view of the current rows, which must be released after use.
+    FrozenRows freeze();
+}

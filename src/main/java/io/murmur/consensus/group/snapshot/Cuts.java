@@ -1,0 +1,285 @@
+package io.murmur.consensus.group.snapshot;
+
+import io.murmur.consensus.group.locks.LockTable;
+import io.murmur.consensus.group.locks.Participation;
+import io.murmur.consensus.group.message.CutStep;
+import io.murmur.consensus.group.message.FrozenGroup;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.message.TransactionId;
+import io.murmur.consensus.group.message.TransactionStep;
+import io.murmur.consensus.group.rows.FrozenRows;
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.CommandDefect;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandError;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Holds the consistent cuts that a leader keeps for running backups, and executes each [CutStep]. A *cut* consists
+/// of the frozen rows of several groups, and contains each transaction across groups either completely or not at all.
+/// Each `LeaderTerm` has one instance. Not thread-safe.
+///
+/// A backup first tells all groups to delay their commits, and then freezes each group. A transaction commits first
+/// in its [home group][TransactionHeader#home]. So either the home group committed it before any group was frozen, or
+/// no frozen group has committed it. In the first case the home group still remembers the commit, unless all
+/// participants have applied it, and the backup can add it to the other groups. See `src/docs/design-backup.md`.
+public final class Cuts {
+
+    /// The longest time for which commits are delayed. Their coordinators time out one second later.
+    private static final int HOLD_MILLIS = 2_000;
+
+    /// The time after which an unused cut is released, for example because the backup was killed.
+    private static final int UNUSED_MILLIS = 300_000;
+
+    private static final int CUTS_MAX = 4;
+    private static final int PAGE_ROWS = 1_000;
+    private static final int PAGE_BYTES = 128 << 10;
+    private static final int ARGUMENT_AT = 3;
+
+    /// This group's part of one cut. It delays commits until it is frozen.
+    private static final class Cut {
+        private final long mark;
+        private long expiryNanos;
+        /// The frozen rows, or null before [CutStep#FREEZE].
+        private @Nullable FrozenRows rows;
+        /// The transactions that were open in this group when it was frozen.
+        private List<Participation> openTransactions = List.of();
+        private Reply freezeReply = Replies.NULL;
+
+        /// The number of rows to read for the next page. It follows the number that fitted into the last page, so
+        /// that few rows are read and then not used.
+        private int pageRows = PAGE_ROWS;
+
+        private Cut(long mark, long expiryNanos) {
+            this.mark = mark;
+            this.expiryNanos = expiryNanos;
+        }
+    }
+
+    private final LockTable locks;
+    private final Supplier<FrozenRows> freezeNewest;
+    private final Safeguards safeguards;
+
+    /// The cuts by id, oldest first.
+    private final LinkedHashMap<String, Cut> cuts = new LinkedHashMap<>();
+
+    /// Creates an instance without cuts.
+    ///
+    /// @param freezeNewest freezes the rows with all changes that the leader has made, committed or not
+    public Cuts(LockTable locks, Supplier<FrozenRows> freezeNewest, Safeguards safeguards) {
+        this.locks = locks;
+        this.freezeNewest = freezeNewest;
+        this.safeguards = safeguards;
+    }
+
+    /// Returns whether the leader must decline an operation, because it could apply or forget a commit while a cut
+    /// delays commits. The caller resends the operation later.
+    public boolean mustDelay(GroupOperation operation, Now now) {
+        return !cuts.isEmpty()
+                && (operation instanceof TransactionStep.Decide
+                        || operation instanceof TransactionStep.Finish
+                        || operation instanceof TransactionStep.Forget)
+                && safeguards.has(Safeguard.HOLD_COMMITS_FOR_CUT)
+                && cuts.values().stream().anyMatch(cut -> cut.rows == null && !now.hasReached(cut.expiryNanos));
+    }
+
+    /// Executes a `KV.CUT` command and returns its reply.
+    ///
+    /// @param arrivalSequence the value of [LockTable#sequence] when the command arrived
+    /// @throws KeyLocked if the command has to wait for a transaction
+    public Reply answer(Request command, long arrivalSequence, Workspace keys, Now now) {
+        expire(now);
+        try {
+            return run(command, arrivalSequence, keys, now);
+        } catch (CommandError error) {
+            return error.reply();
+        } catch (MalformedBytes malformed) {
+            return Reply.error(String.valueOf(malformed.getMessage()));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException defect) {
+            // A corrupt collection must fail only this command. Otherwise it would crash one leader after another.
+            throw new CommandDefect(CutStep.COMMAND, defect);
+        }
+    }
+
+    private Reply run(Request command, long arrivalSequence, Workspace keys, Now now) {
+        String id = command.text(2);
+        Cut cut = cuts.get(id);
+        if (cut != null && cut.rows != null) {
+            cut.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+        }
+        byte[] argument = command.size() > ARGUMENT_AT ? command.at(ARGUMENT_AT) : new byte[0];
+        Key after = command.size() > ARGUMENT_AT ? Key.ofOwned(argument) : null;
+        return switch (CutStep.of(command)) {
+            case DRAIN -> {
+                locks.checkPreparedTwoPhase(arrivalSequence);
+                yield Replies.OK;
+            }
+            case KEEP -> Replies.OK;
+            case HOLD -> Reply.number((cut == null ? hold(id, keys, now) : cut).mark);
+            case FREEZE -> freeze(requireCut(cut), keys.wallMillis(), now);
+            case COMMIT -> commit(requireCut(cut), new BytesReader(argument));
+            case PAGE -> page(requireCut(cut), after, Key.ALL_DATABASES);
+            case FENCES -> page(requireCut(cut), after, HiddenKeys.OF_FENCES);
+            case ROWS -> rows(rowsOf(cut), new BytesReader(argument));
+            case END -> {
+                release(cuts.remove(id));
+                yield Replies.OK;
+            }
+        };
+    }
+
+    private Cut hold(String id, Workspace keys, Now now) {
+        if (cuts.size() == CUTS_MAX) {
+            release(cuts.pollFirstEntry().getValue());
+        }
+        Cut cut = new Cut(keys.random().nextLong(), now.nanosAfterMillis(HOLD_MILLIS));
+        cuts.put(id, cut);
+        return cut;
+    }
+
+    private static Cut requireCut(@Nullable Cut cut) {
+        if (cut == null) {
+            throw lost();
+        }
+        return cut;
+    }
+
+    private static FrozenRows rowsOf(@Nullable Cut cut) {
+        FrozenRows rows = requireCut(cut).rows;
+        if (rows == null) {
+            throw lost();
+        }
+        return rows;
+    }
+
+    private static Aborted lost() {
+        return new Aborted(CutStep.LOST, "the group has a new leader, or the backup was too slow");
+    }
+
+    private Reply freeze(Cut cut, long wallMillis, Now now) {
+        if (cut.rows == null) {
+            FrozenRows rows = freezeNewest.get();
+            cut.rows = rows;
+            cut.openTransactions = locks.participations();
+            cut.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+            cut.freezeReply = new FrozenGroup(
+                            cut.mark,
+                            wallMillis,
+                            Pages.numberIn(rows.find(HiddenKeys.LAST_TOKEN)),
+                            idsIn(cut, Participation.State.PREPARED),
+                            idsIn(cut, Participation.State.COMMITTED))
+                    .asReply();
+        }
+        return cut.freezeReply;
+    }
+
+    private static List<TransactionId> idsIn(Cut cut, Participation.State state) {
+        return cut.openTransactions.stream()
+                .filter(part -> part.state() == state)
+                .map(Participation::id)
+                .toList();
+    }
+
+    private static Reply commit(Cut cut, BytesReader ids) {
+        FrozenRows rows = rowsOf(cut);
+        Set<TransactionId> committed = new LinkedHashSet<>();
+        while (!ids.isAtEnd()) {
+            committed.add(TransactionId.readFrom(ids));
+        }
+        cut.openTransactions.stream()
+                .filter(part -> committed.contains(part.id()))
+                .forEach(part -> part.changes().rows().forEach(rows::change));
+        return Replies.OK;
+    }
+
+    /// Reads one page of the frozen rows, as described at [CutStep#PAGE].
+    private static Reply page(Cut cut, @Nullable Key after, int databases) {
+        FrozenRows rows = rowsOf(cut);
+        BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
+        Workspace keys = new Workspace(rows::find, Long.MIN_VALUE);
+        Key last = null;
+        long bytes = 0;
+        int used = 0;
+        for (var row : rows.pageAfter(after, cut.pageRows, databases).entrySet()) {
+            used++;
+            last = row.getKey();
+            Item item = row.getValue();
+            if (item != null) {
+                for (var page : new Pages(keys, last).all(item, 1, PAGE_BYTES).entrySet()) {
+                    bytes += write(page.getKey(), page.getValue(), out);
+                }
+                bytes += write(last, item, out);
+            }
+            if (bytes >= PAGE_BYTES) {
+                break;
+            }
+        }
+        cut.pageRows = Math.clamp(bytes >= PAGE_BYTES ? used : 2L * used, 1, PAGE_ROWS);
+        return last == null ? Replies.NULL : Reply.array(Reply.bulk(last.bytes()), Reply.bulk(out.toByteArray()));
+    }
+
+    /// Encodes a row and returns its approximate size in bytes.
+    private static long write(Key key, Item item, BytesWriter out) {
+        item.writeTo(out.bytes(key.bytes()));
+        return key.length() + item.weight();
+    }
+
+    private static Reply rows(FrozenRows rows, BytesReader keys) {
+        BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
+        long bytes = 0;
+        while (!keys.isAtEnd() && bytes < PAGE_BYTES) {
+            Key key = Key.ofOwned(keys.bytes());
+            Item item = rows.find(key);
+            if (item == null) {
+                throw new MalformedBytes("a page of a collection is missing");
+            }
+            bytes += write(key, item, out);
+        }
+        return Reply.bulk(out.toByteArray());
+    }
+
+    public boolean needsTicks() {
+        return !cuts.isEmpty();
+    }
+
+    /// Releases the cuts that have expired, whether they are frozen or still delay commits.
+    public void expire(Now now) {
+        if (cuts.isEmpty()) {
+            return;
+        }
+        for (String id : List.copyOf(cuts.keySet())) {
+            if (now.hasReached(Objects.requireNonNull(cuts.get(id)).expiryNanos)) {
+                release(cuts.remove(id));
+            }
+        }
+    }
+
+    public void releaseAll() {
+        cuts.values().forEach(Cuts::release);
+        cuts.clear();
+    }
+
+    private static void release(@Nullable Cut cut) {
+        if (cut != null && cut.rows != null) {
+            cut.rows.release();
+        }
+    }
+}

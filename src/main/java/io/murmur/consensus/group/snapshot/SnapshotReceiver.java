@@ -1,0 +1,148 @@
+package io.murmur.consensus.group.snapshot;
+
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.message.GroupMessage.AskRows;
+import io.murmur.consensus.group.message.GroupMessage.Page;
+import io.murmur.consensus.group.message.GroupMessage.Range;
+import io.murmur.consensus.raft.RaftStep;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The follower's side of a snapshot transfer: requests pages from the leader of one term, and applies them directly
+/// to the replica's rows. [SnapshotSender] is the leader's side, and explains the protocol. Not thread-safe.
+public final class SnapshotReceiver {
+
+    private static final int RESEND_MILLIS = 300;
+    private static final int RESEND_MILLIS_MAX = 5_000;
+    /// The longest pause between two requests, however low the rate limit is. After a longer silence, the
+    /// [SnapshotSender] could forget the transfer.
+    private static final int PAUSE_MILLIS_MAX = 5_000;
+
+    private static final int SCAN_ROWS_MAX = 500;
+
+    public final long term;
+    private final long id;
+    private final Rows rows;
+    private final Safeguards safeguards;
+    /// The number of the last page that was applied, or 0 before the first page.
+    private long appliedPage;
+    private int resendMillis = RESEND_MILLIS;
+    /// The time at which the next request is due.
+    private long nextRequestNanos;
+    /// The time until which the rate limit may delay the next request.
+    private long pauseEndNanos;
+
+    /// The state that came with the last page, or null unless a complete snapshot waits to be stored.
+    private GroupMessage.@Nullable SnapshotEnd end;
+    /// Whether the rows form one consistent state, and no further page has been requested since.
+    private boolean isConsistent;
+
+    /// Starts a transfer.
+    ///
+    /// @param id a random id for the transfer
+    public SnapshotReceiver(long term, long id, Rows rows, Safeguards safeguards, RaftStep step) {
+        this.safeguards = safeguards;
+        this.term = term;
+        this.id = id;
+        this.rows = rows;
+        this.nextRequestNanos = step.now().nanos();
+        this.pauseEndNanos = step.now().nanosAfterMillis(PAUSE_MILLIS_MAX);
+    }
+
+    /// Returns whether the rate limit may delay the next request. It may not while the transfer lags behind the
+    /// writes of clients, or after a long pause.
+    public boolean mayPause(RaftStep step) {
+        return !step.now().hasReached(pauseEndNanos);
+    }
+
+    /// Requests the next page if a request is due. Resends a request at growing intervals, because the page may be
+    /// large and slow to arrive.
+    ///
+    /// @param since see [AskRows]
+    public void tick(NodeId leader, boolean isMember, long since, RaftStep step) {
+        if (end == null && step.now().hasReached(nextRequestNanos)) {
+            nextRequestNanos = step.now().nanosAfterMillis(resendMillis);
+            resendMillis = Math.min(2 * resendMillis, RESEND_MILLIS_MAX);
+            // The leader keeps the requested page for resending. It would be older than any entries that are applied
+            // in the meantime.
+            isConsistent &= !safeguards.has(Safeguard.REFUSE_PAGE_BEHIND_LOG);
+            step.send(leader, new AskRows(term, isMember, id, since, appliedPage));
+        }
+    }
+
+    /// Applies a page to the rows. Ignores any page other than the expected next one.
+    public void apply(Page page, RaftStep step) {
+        if (page.transferId() != id || page.previous() != appliedPage || end != null) {
+            return;
+        }
+        appliedPage = page.number();
+        if (page.range() != null) {
+            replace(page.range());
+        }
+        page.changes().forEach((key, row) -> {
+            if (row == null) {
+                rows.remove(key);
+            } else {
+                rows.put(key, row);
+            }
+        });
+        end = page.end();
+        isConsistent = end != null;
+        resendMillis = RESEND_MILLIS;
+        nextRequestNanos = step.now().nanos();
+        pauseEndNanos = step.now().nanosAfterMillis(page.range() == null ? 0 : PAUSE_MILLIS_MAX);
+    }
+
+    private void replace(Range range) {
+        TreeSet<Key> kept = new TreeSet<>(range.unchangedKeys());
+        range.rows().forEach(keyedRow -> kept.add(keyedRow.key()));
+        removeOthers(range, kept);
+        range.rows().forEach(keyedRow -> rows.put(keyedRow.key(), keyedRow.row()));
+    }
+
+    /// Deletes the local rows in a range whose keys the leader does not have.
+    private void removeOthers(Range range, Set<Key> kept) {
+        Key from = range.after();
+        Key upTo = range.upTo();
+        boolean hasMore = true;
+        while (hasMore) {
+            List<KeyedRow> localRows = rows.after(new WantedRows(from, SCAN_ROWS_MAX));
+            hasMore = !localRows.isEmpty();
+            for (KeyedRow keyedRow : localRows) {
+                from = keyedRow.key();
+                if (upTo != null && from.compareTo(upTo) > 0) {
+                    return;
+                }
+                if (!kept.contains(from)) {
+                    rows.remove(from);
+                }
+            }
+        }
+    }
+
+    /// Returns the state that came with the last page, or null unless a complete snapshot waits to be stored.
+    public GroupMessage.@Nullable SnapshotEnd end() {
+        return end;
+    }
+
+    /// Records that the snapshot is on disk. If the leader has again discarded the entries that follow it, the
+    /// transfer continues with the rows that have changed since.
+    public void stored() {
+        end = null;
+    }
+
+    /// Returns whether the rows form one consistent state. Only then can the transfer continue after log entries have
+    /// been applied to them.
+    public boolean isConsistent() {
+        return isConsistent;
+    }
+}

@@ -1,0 +1,214 @@
+package io.murmur.consensus.group.snapshot;
+
+import io.murmur.consensus.group.message.GroupStep;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.RowOnDisk;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.state.ResultMemory;
+import io.murmur.consensus.group.message.GroupMessage.AskRows;
+import io.murmur.consensus.group.message.GroupMessage.SnapshotEnd;
+import io.murmur.consensus.group.message.GroupMessage.Page;
+import io.murmur.consensus.group.message.GroupMessage.Range;
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.consensus.raft.RaftStep;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The leader's side of snapshot transfers: sends the rows, page by page, to replicas that lack log entries which the
+/// leader has discarded. [SnapshotReceiver] is the follower's side. Each `LeaderTerm` has one instance. Not
+/// thread-safe.
+///
+/// Clients keep writing during a transfer. So each page also carries the changes to the rows of earlier pages. The
+/// transfer ends when all rows have been sent and no such change remains. The replica then has the exact state of
+/// that moment, and continues with the log from there.
+///
+/// A replica whose disk has lost data may have forgotten a vote, and could vote twice in one term. Before sending
+/// rows to such a replica, the leader appends an entry and waits until a majority *without that replica* has it. A
+/// candidate that received the forgotten vote lacks this entry, and can no longer win an election. A second vote in
+/// the same term is then harmless.
+public final class SnapshotSender {
+
+    private static final int PAGE_ROWS_MAX = 1_000;
+    /// How long the leader keeps tracking changes for a replica that sends no requests. A replica that has all rows
+    /// stores them first, and may then request more.
+    private static final int SILENCE_MILLIS = 10_000;
+    /// The most changed keys that are tracked for one replica. Beyond this, the replica has to start again. Changes
+    /// are sent before further rows, so the limit is reached only if the replica stops requesting pages.
+    private static final int CHANGED_MAX = 200_000;
+
+    /// The state of the transfer to one replica.
+    private static final class Receiver {
+        private final long transferId;
+        /// The number of the last page that the replica had applied when this object was created.
+        private final long initialPage;
+        /// The index of the entry that a majority without the replica must have before any page is sent, or 0 if
+        /// there is no such condition. It is reset to 0 once the condition holds, because in a later epoch there may
+        /// be no majority without the replica.
+        private long neededIndex;
+        /// The request that has not been answered yet, or null.
+        private @Nullable AskRows pendingRequest;
+        /// Whether rows for the next page are being read from disk.
+        private boolean isLoading;
+        /// The time at which the transfer is dropped unless another request arrives.
+        private long expiryNanos;
+        /// The last page that was sent. It is resent until the replica has applied it.
+        private @Nullable Page sent;
+        /// The last key that was sent, or null before the first key.
+        private @Nullable Key upTo;
+        private boolean hasAllKeys;
+        /// The keys that have changed since their rows were sent.
+        private final TreeSet<Key> changed = new TreeSet<>();
+
+        private Receiver(AskRows ask, long neededIndex) {
+            this.transferId = ask.transferId();
+            this.initialPage = ask.appliedPage();
+            this.neededIndex = neededIndex;
+        }
+
+        /// Returns whether a request continues this transfer.
+        private boolean isContinuedBy(AskRows ask) {
+            long appliedPage = ask.appliedPage();
+            return transferId == ask.transferId()
+                    && (sent == null ? appliedPage == initialPage : appliedPage == sent.previous() || appliedPage == sent.number());
+        }
+
+        private void note(Key key) {
+            if (hasAllKeys || (upTo != null && key.compareTo(upTo) <= 0)) {
+                changed.add(key);
+            }
+        }
+    }
+
+    private final RaftReplica raft;
+    private final Rows rows;
+    private final Safeguards safeguards;
+    private final Map<NodeId, Receiver> receivers = new TreeMap<>();
+    private long lastPage;
+
+    public SnapshotSender(RaftReplica raft, Rows rows, Safeguards safeguards) {
+        this.safeguards = safeguards;
+        this.raft = raft;
+        this.rows = rows;
+    }
+
+    /// Registers a replica's request for a page, which [#sendPages] answers. Starts a new transfer if necessary.
+    public void ask(NodeId from, AskRows ask, RaftStep step) {
+        Receiver receiver = receivers.get(from);
+        boolean mustWait = !ask.isMember() && safeguards.has(Safeguard.FILL_AFTER_MAJORITY);
+        if (receiver == null || !receiver.isContinuedBy(ask)) {
+            receiver = new Receiver(ask, mustWait ? raft.append(Value.EMPTY, step) : 0);
+            receivers.put(from, receiver);
+        }
+        if (!mustWait) {
+            // A recovery may have begun since the replica first asked.
+            receiver.neededIndex = 0;
+        }
+        receiver.pendingRequest = ask;
+        receiver.expiryNanos = step.now().nanosAfterMillis(SILENCE_MILLIS);
+        raft.pauseReplication(from, step);
+    }
+
+    /// Records that a committed entry has changed a key.
+    public void note(Key key) {
+        if (!receivers.isEmpty()) {
+            receivers.values().forEach(receiver -> receiver.note(key));
+        }
+    }
+
+    /// Resumes the transfers that were waiting for rows from disk.
+    public void loaded() {
+        receivers.values().forEach(receiver -> receiver.isLoading = false);
+    }
+
+    /// Sends the requested pages, with the rows as of the entry at `applied`.
+    public void sendPages(long applied, long wallMillis, ResultMemory results, GroupStep step) {
+        if (receivers.isEmpty()) {
+            return;
+        }
+        receivers
+                .entrySet()
+                .removeIf(one -> step.now().hasReached(one.getValue().expiryNanos)
+                        || one.getValue().changed.size() > CHANGED_MAX);
+        receivers.forEach((node, receiver) -> {
+            if (receiver.neededIndex > 0 && Math.min(applied, raft.heldWithout(node)) >= receiver.neededIndex) {
+                receiver.neededIndex = 0;
+            }
+            if (receiver.neededIndex == 0 && !receiver.isLoading) {
+                sendPage(node, receiver, applied, wallMillis, results, step);
+            }
+        });
+    }
+
+    /// Replies to a replica's pending request, if it has one. Sends the next page, or the last page again if the
+    /// replica has not applied it. If the next page needs rows from disk, starts to load them instead.
+    private void sendPage(
+            NodeId node, Receiver receiver, long applied, long wallMillis, ResultMemory results, GroupStep step) {
+        AskRows ask = receiver.pendingRequest;
+        if (ask == null) {
+            return;
+        }
+        try {
+            Page page = receiver.sent;
+            if (page == null || page.number() == ask.appliedPage()) {
+                page = nextPage(receiver, ask, applied, wallMillis, results);
+                receiver.sent = page;
+            }
+            receiver.pendingRequest = null;
+            step.send(node, page);
+        } catch (RowOnDisk missing) {
+            receiver.isLoading = true;
+            step.load(missing.wanted());
+        }
+    }
+
+    private Page nextPage(Receiver receiver, AskRows ask, long applied, long wallMillis, ResultMemory results) {
+        // Read the range first. If it throws RowOnDisk, the state of the transfer must still be unchanged.
+        boolean hasSpace = receiver.changed.size() < PAGE_ROWS_MAX;
+        Range range = hasSpace && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
+        SortedMap<Key, @Nullable Row> changes = changesFor(receiver);
+        boolean isLast = receiver.changed.isEmpty() && receiver.hasAllKeys;
+        SnapshotEnd end = isLast ? new SnapshotEnd(applied, raft.termAt(applied), wallMillis, results.copy()) : null;
+        return new Page(raft.term(), ask.transferId(), ++lastPage, ask.appliedPage(), range, changes, end);
+    }
+
+    private SortedMap<Key, @Nullable Row> changesFor(Receiver receiver) {
+        SortedMap<Key, @Nullable Row> changes = new TreeMap<>();
+        long bytes = 0;
+        while (!receiver.changed.isEmpty() && changes.size() < PAGE_ROWS_MAX && bytes < Rows.PAGE_BYTES) {
+            Key key = receiver.changed.removeFirst();
+            Row row = rows.find(key);
+            changes.put(key, row);
+            bytes += row == null ? 0 : row.item().weight();
+        }
+        return changes;
+    }
+
+    private Range nextRange(Receiver receiver, long since) {
+        Key after = receiver.upTo;
+        List<KeyedRow> page = rows.afterInMemory(new WantedRows(after, PAGE_ROWS_MAX));
+        receiver.hasAllKeys = page.isEmpty();
+        receiver.upTo = page.isEmpty() ? null : page.getLast().key();
+        List<KeyedRow> changed = new ArrayList<>();
+        List<Key> unchangedKeys = new ArrayList<>();
+        for (KeyedRow one : page) {
+            if (one.row().index() > since) {
+                changed.add(one);
+            } else {
+                unchangedKeys.add(one.key());
+            }
+        }
+        return new Range(after, receiver.upTo, changed, unchangedKeys);
+    }
+}

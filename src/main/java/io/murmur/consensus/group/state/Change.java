@@ -1,0 +1,84 @@
+package io.murmur.consensus.group.state;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The payload of a log entry: the effects of one batch of commands. The log stores these effects, and never the
+/// commands themselves.
+///
+/// @param wallMillis the time at which the batch was executed, see `LogTime`
+/// @param items the new item of each changed key, or null for a deleted key
+/// @param results the replies that a later leader needs if a caller retries its commands
+/// @param notices published messages and keyspace events. They are in the log so that the next leader can send them
+///     to the subscribers if this leader fails first
+public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Result> results, List<Notice> notices) {
+
+    /// The meaning of an empty payload, such as that of a leader's first entry.
+    static final Change NOTHING = new Change(0, Collections.emptyMap(), List.of(), List.of());
+
+    public Value encoded() {
+        BytesWriter out = new BytesWriter(256).i64(wallMillis).varint(items.size());
+        items.forEach((key, item) -> {
+            out.bytes(key.bytes());
+            if (item == null) {
+                out.u8(0);
+            } else {
+                item.writeTo(out);
+            }
+        });
+        out.varint(results.size());
+        results.forEach(result -> result.writeTo(out));
+        if (!notices.isEmpty()) {
+            Notice.write(notices, out);
+        }
+        return Value.ofOwned(out.toByteArray());
+    }
+
+    /// Returns the group's time after this entry. An entry with an empty payload has no time, and leaves it at
+    /// `beforeMillis`.
+    public long timeAfter(long beforeMillis) {
+        return wallMillis == 0 ? beforeMillis : wallMillis;
+    }
+
+    /// Decodes only the time of a payload. Returns 0 for an empty payload.
+    public static long wallMillisOf(Value payload) {
+        return payload.length() == 0 ? 0 : new BytesReader(payload.bytes()).i64();
+    }
+
+    public static Change of(Value payload) {
+        if (payload.length() == 0) {
+            return NOTHING;
+        }
+        BytesReader in = new BytesReader(payload.bytes());
+        long wallMillis = in.i64();
+        int count = in.count(in.remaining());
+        Map<Key, @Nullable Item> items = LinkedHashMap.newLinkedHashMap(count);
+        for (int i = 0; i < count; i++) {
+            Key key = Key.ofOwned(in.bytes());
+            if (in.peek() == 0) {
+                in.skip(1);
+                items.put(key, null);
+            } else {
+                items.put(key, Item.readFrom(in));
+            }
+        }
+        int resultCount = in.count(in.remaining());
+        List<Result> results = new ArrayList<>(resultCount);
+        for (int i = 0; i < resultCount; i++) {
+            results.add(Result.readFrom(in));
+        }
+        List<Notice> notices = in.isAtEnd() ? List.of() : Notice.read(in);
+        in.expectEnd();
+        return new Change(wallMillis, items, results, notices);
+    }
+}

@@ -1,0 +1,103 @@
+package io.murmur.consensus.group.state;
+
+import io.murmur.machine.NodeId;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A sorted map from command numbers to values, for the commands of one [Caller] that may still await a reply.
+/// Raising the [#floor] removes the commands below it. Not thread-safe.
+///
+/// Every write updates such a map on every replica, so it has to be cheap. Numbers usually arrive in ascending order
+/// and are removed from the front, which makes two sorted arrays faster than a tree.
+public final class OpenCommands<V> {
+
+    private static final int CAPACITY_MIN = 4;
+
+    final NodeId node;
+    /// The start number of the caller, see [Caller#start].
+    public final long start;
+    private long floor;
+    private long[] numbers = new long[CAPACITY_MIN];
+    private @Nullable Object[] values = new Object[CAPACITY_MIN];
+    /// The array index of the first command. The commands occupy the indexes from `first` up to, but not including,
+    /// `end`.
+    private int first;
+    private int end;
+
+    public OpenCommands(Caller caller) {
+        this.node = caller.node();
+        this.start = caller.start();
+    }
+
+    /// Returns the lowest command number for which the caller may still await a reply.
+    public long floor() {
+        return floor;
+    }
+
+    /// Raises the floor to at least `number`, and removes the commands below it.
+    public void raiseFloor(long number) {
+        floor = Math.max(floor, number);
+        while (first < end && numbers[first] < floor) {
+            values[first++] = null;
+        }
+    }
+
+    public int size() {
+        return end - first;
+    }
+
+    /// Returns the number of the command at a position. The command with the lowest number is at position 0.
+    public long numberAt(int position) {
+        return numbers[first + position];
+    }
+
+    @SuppressWarnings("unchecked") public // Only put stores values.
+    V valueAt(int position) {
+        return (V) Objects.requireNonNull(values[first + position]);
+    }
+
+    public @Nullable
+    V get(long number) {
+        int at = search(number);
+        return at < 0 ? null : valueAt(at - first);
+    }
+
+    public void put(long number, V value) {
+        if (end == numbers.length) {
+            moveToFront();
+        }
+        int at = search(number);
+        if (at < 0) {
+            at = -1 - at;
+            System.arraycopy(numbers, at, numbers, at + 1, end - at);
+            System.arraycopy(values, at, values, at + 1, end - at);
+            end++;
+        }
+        numbers[at] = number;
+        values[at] = value;
+    }
+
+    /// Searches like [Arrays#binarySearch], with a shortcut for a number above all others.
+    private int search(long number) {
+        return first == end || numbers[end - 1] < number ? -1 - end : Arrays.binarySearch(numbers, first, end, number);
+    }
+
+    /// Copies the commands to the front of new arrays that have space for as many again.
+    private void moveToFront() {
+        int capacity = Math.max(CAPACITY_MIN, 2 * size());
+        numbers = Arrays.copyOfRange(numbers, first, first + capacity);
+        values = Arrays.copyOfRange(values, first, first + capacity);
+        end -= first;
+        first = 0;
+    }
+
+    OpenCommands<V> copy() {
+        OpenCommands<V> copy = new OpenCommands<>(new Caller(node, start));
+        copy.floor = floor;
+        copy.numbers = Arrays.copyOfRange(numbers, first, end);
+        copy.values = Arrays.copyOfRange(values, first, end);
+        copy.end = size();
+        return copy;
+    }
+}

@@ -1,0 +1,139 @@
+package io.murmur.server.redis.leaderless.collection;
+
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.Arguments;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Implements `SINTER`, `SUNION`, `SDIFF` and `SINTERCARD` for leaderless (`active` and `passive`) keys. Each set is
+/// read by a separate operation, so the result is not an atomic snapshot.
+final class SetAlgebra {
+
+    private static final String NO_KEYS = "numkeys should be greater than 0";
+    private static final String BAD_LIMIT = "LIMIT can't be negative";
+
+    private final ElementAccess sets;
+
+    SetAlgebra(ElementAccess sets) {
+        this.sets = sets;
+    }
+
+    void intersection(Call call) {
+        readAll(call, 1, call.request().size(), all -> unordered(intersect(all)));
+    }
+
+    void union(Call call) {
+        readAll(call, 1, call.request().size(), all -> {
+            TreeSet<Value> members = new TreeSet<>();
+            all.forEach(members::addAll);
+            return unordered(members);
+        });
+    }
+
+    void difference(Call call) {
+        readAll(call, 1, call.request().size(), all -> {
+            TreeSet<Value> members = new TreeSet<>(all.getFirst());
+            all.subList(1, all.size()).forEach(other -> other.forEach(members::remove));
+            return unordered(members);
+        });
+    }
+
+    void intersectionSize(Call call) {
+        Request request = call.request();
+        long keys = request.number(1, NO_KEYS);
+        if (keys <= 0) {
+            throw new CommandError(NO_KEYS);
+        }
+        if (keys > request.size() - 2) {
+            throw new CommandError("Number of keys can't be greater than number of args");
+        }
+        int end = (int) keys + 2;
+        long limit = limitAt(request, end);
+        readAll(call, 2, end, all -> {
+            long size = intersect(all).size();
+            return Reply.number(limit == 0 ? size : Math.min(limit, size));
+        });
+    }
+
+    /// Parses the `LIMIT` option at argument `at`. Returns 0 if the request has no limit.
+    private static long limitAt(Request request, int at) {
+        if (request.size() == at) {
+            return 0;
+        }
+        if (request.size() != at + 2 || !request.is(at, "LIMIT")) {
+            throw Arguments.syntaxError();
+        }
+        long limit = request.number(at + 1, BAD_LIMIT);
+        if (limit < 0) {
+            throw new CommandError(BAD_LIMIT);
+        }
+        return limit;
+    }
+
+    private static SortedSet<Value> intersect(List<SortedSet<Value>> all) {
+        TreeSet<Value> members = new TreeSet<>(all.getFirst());
+        all.subList(1, all.size()).forEach(other -> members.removeIf(member -> !other.contains(member)));
+        return members;
+    }
+
+    private static Reply unordered(Collection<Value> members) {
+        return new Reply.Set(ElementReplies.bulks(members));
+    }
+
+    /// Reads the sets from argument `from` (inclusive) to `to` (exclusive), and replies with the result of `toReply`.
+    private void readAll(Call call, int from, int to, Function<List<SortedSet<Value>>, Reply> toReply) {
+        ReadCollector collector = new ReadCollector(call, to - from, toReply);
+        Key[] keys = new Key[to - from];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = sets.key(call, from + i);
+        }
+        for (int i = 0; i < keys.length; i++) {
+            int index = i;
+            call.submit(new ClientOperation.Get(keys[i], 0), outcome -> collector.add(index, keys[index], outcome));
+        }
+    }
+
+    /// Collects the members of all sets of one command, and replies when every read has finished. If a read failed,
+    /// the reply is the first error.
+    private final class ReadCollector {
+
+        private final Call call;
+        private final List<SortedSet<Value>> members;
+        private final Function<List<SortedSet<Value>>, Reply> toReply;
+        private @Nullable Outcome failed;
+        private int pending;
+
+        ReadCollector(Call call, int count, Function<List<SortedSet<Value>>, Reply> toReply) {
+            this.call = call;
+            this.members = new ArrayList<>(Collections.nCopies(count, new TreeSet<>()));
+            this.toReply = toReply;
+            this.pending = count;
+        }
+
+        void add(int index, Key key, Outcome outcome) {
+            VisibleElements elements = sets.visibleElements(key, outcome);
+            if (elements != null) {
+                members.set(index, new TreeSet<>(elements.all().keySet()));
+            } else if (failed == null) {
+                failed = outcome;
+            }
+            pending--;
+            if (pending == 0) {
+                call.answer(failed == null ? toReply.apply(members) : ElementAccess.failureOf(failed));
+            }
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.murmur.server.redis.leaderless.copy;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
+import io.murmur.server.redis.command.FailureReplies;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Writes a [KeyContent] to a leaderless key, replacing the key's current value.
+///
+/// A string needs one write. A collection needs up to three writes in sequence:
+///
+/// 1. Delete the current value. Each element is a separate event, so writing an element replaces only the element
+///    with the same name.
+/// 2. Write the elements.
+/// 3. Set the expiry time.
+///
+/// See "Copying keys" in `src/docs/design-types.md`.
+final class ContentWriter {
+
+    private static final Reply PARTLY_WRITTEN = new Reply.Failure(
+            "UNKNOWN",
+            "the target key may be empty, or may have the new elements without their expiry time; the source is"
+            + " unchanged. Retry the command, with REPLACE if it has that option");
+
+    private final Call call;
+    private final DataDependencies dependencies;
+    private final Key key;
+    private final Runnable then;
+    private final Deque<Mutation> steps = new ArrayDeque<>();
+    private final @Nullable CausalPast past;
+    private boolean hasWritten;
+
+    /// The key to write and its new content.
+    ///
+    /// @param pastWhenAbsent the causal history of the key when it was read and found absent; null to overwrite any
+    ///     value
+    record Target(Key key, KeyContent keyContent, @Nullable CausalPast pastWhenAbsent) {}
+
+    private ContentWriter(Call call, DataDependencies dependencies, Target target, Runnable then) {
+        this.call = call;
+        this.dependencies = dependencies;
+        this.key = target.key();
+        this.past = target.pastWhenAbsent();
+        this.then = then;
+    }
+
+    /// Writes the content and then runs `then`. If a write fails, replies with an error instead.
+    static void write(Call call, DataDependencies dependencies, Target target, Runnable then) {
+        ContentWriter writer = new ContentWriter(call, dependencies, target, then);
+        KeyContent keyContent = target.keyContent();
+        switch (keyContent.content()) {
+            case Content.Text(var value) -> writer.steps.add(new Mutation.Set(value, keyContent.expiry()));
+            case Content.Elements(var type, var elements) -> {
+                if (target.pastWhenAbsent() == null) {
+                    writer.steps.add(new Mutation.Delete());
+                }
+                // The elements carry the expiry time themselves, in case the node fails before the next step. The
+                // next step is still needed, because only an expiry event applies to the whole key.
+                boolean expires = keyContent.expiry() != Lifetime.PLAIN
+                        && dependencies.expiryOptions().cluster().hasExpiringElements();
+                writer.steps.add(
+                        new PutElements(type, entriesOf(type, elements), expires ? keyContent.expiry() : Lifetime.KEPT));
+                if (keyContent.expiry() != Lifetime.PLAIN) {
+                    writer.steps.add(new Mutation.Expire(keyContent.expiry()));
+                }
+            }
+            case Content.ExpiringHash _, Content.Items _, StreamContent _, Content.Unsupported _ -> {}
+        }
+        writer.submitNextStep();
+    }
+
+    private static List<PutElements.Entry> entriesOf(KeyType type, Map<Value, Value> elements) {
+        List<PutElements.Entry> entries = new ArrayList<>(elements.size());
+        elements.forEach((name, value) -> entries.add(new PutElements.Entry(name, type == KeyType.SET ? null : value)));
+        return entries;
+    }
+
+    private void submitNextStep() {
+        Mutation step = steps.poll();
+        if (step == null) {
+            then.run();
+            return;
+        }
+        // Only a write that replaces the whole value takes a causal context. Writes of elements and of expiry times
+        // determine their own context.
+        call.submit(dependencies.newWrite(key, step, step instanceof Mutation.Set ? past : null), this::onStepFinished);
+    }
+
+    private void onStepFinished(Outcome outcome) {
+        if (outcome instanceof Outcome.Written) {
+            hasWritten = true;
+            submitNextStep();
+        } else {
+            call.answer(hasWritten ? PARTLY_WRITTEN : FailureReplies.of(outcome));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.murmur.server.redis.leaderless.copy;
+
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpLimits;
+import io.murmur.encoding.rdb.DumpReader;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.engine.keys.RestoreOptions;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
+import io.murmur.server.redis.command.FailureReplies;
+import org.jspecify.annotations.Nullable;
+
+/// Implements `DUMP` and `RESTORE` for leaderless (`active` and `passive`) keys. Both use the serialization format of
+/// Redis.
+final class DumpCommands {
+
+    /// The maximum number of elements of a key (`murmur.replica.elements-max`).
+    private static final int ELEMENTS_MAX = 10_000;
+
+    private static final Reply BUSY = new Reply.Failure("BUSYKEY", "Target key name already exists.");
+
+    private final DataDependencies dependencies;
+    private final DumpLimits limits;
+
+    DumpCommands(DataDependencies dependencies, int valueBytesMax) {
+        this.dependencies = dependencies;
+        this.limits = new DumpLimits(valueBytesMax, ELEMENTS_MAX);
+    }
+
+    void dump(Call call) {
+        Key key = dependencies.arguments().key(call, 1);
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            if (outcome instanceof Outcome.Read(var object)) {
+                KeyContent keyContent = KeyContent.of(key, object, dependencies);
+                call.answer(keyContent == null ? Replies.NULL : Reply.bulk(DumpWriter.write(keyContent.content())));
+            } else {
+                call.answer(FailureReplies.of(outcome));
+            }
+        });
+    }
+
+    void restore(Call call) {
+        Key key = dependencies.arguments().key(call, 1);
+        RestoreOptions options = RestoreOptions.of(call.request());
+        long expiry = options.expiryOf(call.request(), dependencies.expiryOptions().countedFrom(), Lifetime.PLAIN);
+        Content content = DumpReader.read(call.request().at(3), limits);
+        if (content instanceof Content.Unsupported(var description)) {
+            call.answer(new Reply.Failure(
+                    "NOTSUPPORTED",
+                    "the payload contains " + description + ", which the namespace "
+                    + dependencies.namespaces().of(key).name()
+                    + " cannot store; see src/docs/commands.md for the reason. Nothing was written."));
+            return;
+        }
+        KeyContent keyContent = new KeyContent(content, expiry);
+        if (options.replaces()) {
+            write(call, key, keyContent, null);
+            return;
+        }
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            if (!(outcome instanceof Outcome.Read(var object))) {
+                call.answer(FailureReplies.of(outcome));
+            } else if (dependencies.typeOf(key, object) != null) {
+                call.answer(BUSY);
+            } else {
+                write(call, key, keyContent, object.past());
+            }
+        });
+    }
+
+    /// Writes the restored content. If it has already expired, the key is deleted or stays absent, as in Redis.
+    ///
+    /// @param pastWhenAbsent the causal history of the key when it was read and found absent; null to overwrite any
+    ///     value
+    private void write(Call call, Key key, KeyContent keyContent, @Nullable CausalPast pastWhenAbsent) {
+        boolean hasExpired = keyContent.expiry() != Lifetime.PLAIN
+                && keyContent.expiry() <= dependencies.expiryOptions().now();
+        if (!hasExpired) {
+            ContentWriter.write(
+                    call, dependencies, new ContentWriter.Target(key, keyContent, pastWhenAbsent), () -> call.answer(Replies.OK));
+        } else if (pastWhenAbsent != null) {
+            call.answer(Replies.OK);
+        } else {
+            call.submit(
+                    dependencies.newWrite(key, new Mutation.Delete()),
+                    outcome ->
+                            call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.murmur.server.redis.leaderless.data;
+
+import io.murmur.engine.bits.BitRange;
+import io.murmur.engine.bits.Bits;
+import io.murmur.resp.CommandError;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
+
+/// Implements `GETBIT`, `BITCOUNT` and `BITPOS` for leaderless (`active` and `passive`) keys. Each command reads the
+/// whole value.
+final class BitCommands {
+
+    private static final long OFFSET_MAX = (1L << 32) - 1;
+    private static final Reply ONE = Reply.number(1);
+    private static final Reply NONE = Reply.number(-1);
+
+    private final DataDependencies dependencies;
+
+    BitCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
+    }
+
+    /// Registers the handlers of these commands in `registry`.
+    void registerIn(CommandRegistry registry) {
+        registry.serve("GETBIT", this::get).serve("BITCOUNT", this::count).serve("BITPOS", this::find);
+    }
+
+    private void get(Call call) {
+        long offset = parseOffset(call.request());
+        dependencies.readValue(call, value -> value != null && Bits.isSet(value.bytes(), offset) ? ONE : Replies.ZERO);
+    }
+
+    private static long parseOffset(Request request) {
+        try {
+            long offset = request.number(2);
+            if (offset >= 0 && offset <= OFFSET_MAX) {
+                return offset;
+            }
+        } catch (CommandError _) {
+            // Redis uses the same error message for an offset that is not a number and for one that is out of range.
+        }
+        throw new CommandError("bit offset is not an integer or out of range");
+    }
+
+    private void count(Call call) {
+        BitRange range = BitRange.ofCount(call.request());
+        dependencies.readValue(call, value -> {
+            int length = value == null ? 0 : value.length();
+            return value == null || range.isInverted()
+                    ? Replies.ZERO
+                    : Reply.number(Bits.count(value.bytes(), range.from(length), range.to(length)));
+        });
+    }
+
+    /// Implements `BITPOS`. All bits past the end of the value count as 0, unless the client specified the end of the
+    /// range.
+    private void find(Call call) {
+        Request request = call.request();
+        long bit = request.number(2);
+        if (bit != 0 && bit != 1) {
+            throw new CommandError("The bit argument must be 1 or 0.");
+        }
+        BitRange range = BitRange.ofSearch(request);
+        dependencies.readValue(call, value -> {
+            if (value == null) {
+                return bit == 0 ? Replies.ZERO : NONE;
+            }
+            long from = range.from(value.length());
+            long to = range.to(value.length());
+            long found = Bits.find(value.bytes(), bit == 1, from, to);
+            boolean isPastEnd = found < 0 && bit == 0 && from < to && !range.hasEnd();
+            return Reply.number(isPastEnd ? to : found);
+        });
+    }
+}

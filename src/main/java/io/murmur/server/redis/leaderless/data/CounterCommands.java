@@ -1,0 +1,48 @@
+package io.murmur.server.redis.leaderless.data;
+
+import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
+import io.murmur.resp.CommandError;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+
+/// Implements `INCR`, `DECR`, `INCRBY` and `DECRBY` for leaderless (`active` and `passive`) keys. Concurrent
+/// increments add up, even if they were made on different sides of a network partition.
+final class CounterCommands {
+
+    private final DataDependencies dependencies;
+
+    CounterCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
+    }
+
+    void increment(Call call) {
+        add(call, 1);
+    }
+
+    void decrement(Call call) {
+        add(call, -1);
+    }
+
+    void incrementBy(Call call) {
+        add(call, call.request().number(2));
+    }
+
+    void decrementBy(Call call) {
+        long amount = call.request().number(2);
+        if (amount == Long.MIN_VALUE) {
+            throw new CommandError("decrement would overflow");
+        }
+        add(call, -amount);
+    }
+
+    private void add(Call call, long amount) {
+        call.submit(
+                dependencies.newWrite(dependencies.arguments().key(call, 1), new CounterAdd(amount)),
+                outcome -> call.answer(
+                        outcome instanceof Outcome.Written written
+                                ? Reply.number(written.number())
+                                : FailureReplies.of(outcome)));
+    }
+}

@@ -1,0 +1,144 @@
+package io.murmur.server.redis.leaderless.data;
+
+import io.murmur.server.redis.command.Arguments;
+import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.operation.message.AttemptCount;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The dependencies that the handlers for leaderless (`active` and `passive`) keys share. This record also has their
+/// common helpers, which create write operations and interpret the [StoredObject] that a read returns.
+///
+/// @param namespaces provides the settings of each namespace, including how concurrent values are resolved
+/// @param ids creates operation ids for clients that send none
+/// @param arguments converts arguments to keys
+/// @param expiryOptions parses expiry times and provides the current time
+public record DataDependencies(
+        NamespaceSource namespaces, OperationIds ids, Arguments arguments, ExpiryOptions expiryOptions) {
+
+    /// Creates a write operation without a causal context. It supersedes all writes that were acknowledged before.
+    /// The operation has a new id, and is marked as its only attempt.
+    public ClientOperation newWrite(Key key, Mutation mutation) {
+        return newWrite(key, mutation, null);
+    }
+
+    /// Creates a write operation that has a new id and is marked as its only attempt.
+    ///
+    /// @param past the events that the write supersedes; null for all writes that were acknowledged before
+    public ClientOperation newWrite(Key key, Mutation mutation, @Nullable CausalPast past) {
+        return new ClientOperation.Put(key, mutation, past, ids.next(), AttemptCount.ONLY, 0);
+    }
+
+    /// Converts a value to a reply.
+    @FunctionalInterface
+    public interface ValueToReply {
+
+        /// Returns the reply for a value.
+        ///
+        /// @param value the value, or null if the key does not exist
+        Reply reply(@Nullable Value value);
+    }
+
+    /// Reads the key at argument 1, and replies with the result of `toReply` for its value. Replies with `WRONGTYPE`
+    /// if the key holds a collection.
+    public void readValue(Call call, ValueToReply toReply) {
+        Key key = arguments.key(call, 1);
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            if (!(outcome instanceof Outcome.Read(var object))) {
+                call.answer(FailureReplies.of(outcome));
+            } else if (isCollection(key, object)) {
+                call.answer(FailureReplies.of(Failure.WRONG_TYPE));
+            } else {
+                call.answer(toReply.reply(visibleValue(key, object)));
+            }
+        });
+    }
+
+    /// Returns the value that `GET` returns, or null if there is none. If the key has concurrent values, this is the
+    /// first of [#visibleSiblings]. The key must not hold a collection.
+    public @Nullable Value visibleValue(Key key, StoredObject object) {
+        List<Sibling> siblings = object.siblings();
+        if (siblings.size() == 1 && isPlain(siblings.getFirst())) {
+            return siblings.getFirst().value();
+        }
+        List<Sibling> visibleSiblings = visibleSiblings(key, object);
+        return visibleSiblings.isEmpty() ? null : visibleSiblings.getFirst().value();
+    }
+
+    private static boolean isPlain(Sibling sibling) {
+        return sibling.expiry() == null && sibling.part() == null;
+    }
+
+    /// Returns the expiry time of a key in milliseconds since 1970. For a string, this is the expiry time of the
+    /// value that `GET` returns. For a collection, it is the latest expiry time of any element.
+    ///
+    /// Returns [Expiry#NEVER] if the key does not expire, and [Lifetime#PLAIN] if the key does not exist.
+    public long expiryOf(Key key, StoredObject object) {
+        if (!isCollection(key, object)) {
+            List<Sibling> visibleSiblings = visibleSiblings(key, object);
+            return visibleSiblings.isEmpty() ? Lifetime.PLAIN : object.expiryTimeOf(visibleSiblings.getFirst());
+        }
+        KeyType type = typeOf(key, object);
+        long expiry = Lifetime.PLAIN;
+        for (Sibling sibling : object.siblings()) {
+            Element element = sibling.element();
+            if (element != null && element.type() == type && !element.isRemoval()) {
+                expiry = Math.max(expiry, object.expiryTimeOf(sibling));
+            }
+        }
+        return expiry;
+    }
+
+    /// Returns the type of the key as clients see it, or null if the key does not exist.
+    public @Nullable KeyType typeOf(Key key, StoredObject object) {
+        return object.typeAt(namespaces.of(key).conflict(), expiryOptions.now());
+    }
+
+    /// Returns whether the key holds a set, a hash or a sorted set.
+    boolean isCollection(Key key, StoredObject object) {
+        for (Sibling sibling : object.siblings()) {
+            Element element = sibling.element();
+            if (element != null && !element.isRemoval()) {
+                KeyType type = typeOf(key, object);
+                return type != null && type != KeyType.STRING;
+            }
+        }
+        return false;
+    }
+
+    /// Returns the concurrent values of a key that clients see. The greatest value comes first, and is the one that
+    /// `GET` returns. The key must not hold a collection.
+    public List<Sibling> visibleSiblings(Key key, StoredObject object) {
+        return object.visible(namespaces.of(key).conflict(), expiryOptions.now());
+    }
+
+    /// Appends the namespace of a key to an error message. Use this for an error that the same command would not get
+    /// in every namespace.
+    ///
+    /// @param at the index of the key in `request`
+    public Reply withNamespace(Reply error, Request request, int at) {
+        return error instanceof Reply.Failure(var code, var message)
+                ? new Reply.Failure(
+                        code,
+                        message + " "
+                                + namespaces.of(Key.in(0, request.at(at))).errorSuffix())
+                : error;
+    }
+}

@@ -1,0 +1,227 @@
+package io.murmur.server.redis.leaderless.data;
+
+import io.murmur.server.redis.command.Arguments;
+import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+
+/// Implements the commands that read and set expiry times, for leaderless (`active` and `passive`) keys. The `engine`
+/// package implements them for `raft` and `paxos` keys.
+///
+/// An expiry is stored as a separate event. It supersedes the expiries that were acknowledged before, but it never
+/// supersedes a value. If expiries are concurrent, the latest expiry time wins.
+final class ExpiryCommands {
+
+    private static final Reply CONDITIONS_UNSUPPORTED = new Reply.Failure(
+            "NOTSUPPORTED",
+            "NX, XX, GT and LT need a key of a namespace with protocol = raft or paxos, because other replicas may"
+            + " see a different expiry time. Here the latest of concurrent expiry times wins. Nothing was written.");
+
+    private static final Reply NO_KEY = Reply.number(-2);
+    private static final Reply NO_EXPIRY = Reply.number(-1);
+    private static final Reply ONE = Reply.number(1);
+    private static final long MILLIS_PER_SECOND = 1_000;
+
+    private final DataDependencies dependencies;
+    private final Arguments arguments;
+    private final ExpiryOptions expiryOptions;
+
+    ExpiryCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
+        this.arguments = dependencies.arguments();
+        this.expiryOptions = dependencies.expiryOptions();
+    }
+
+    void expire(Call call) {
+        expire(call, ExpiryOptions.Unit.EX);
+    }
+
+    void pexpire(Call call) {
+        expire(call, ExpiryOptions.Unit.PX);
+    }
+
+    void expireAt(Call call) {
+        expire(call, ExpiryOptions.Unit.EXAT);
+    }
+
+    void pexpireAt(Call call) {
+        expire(call, ExpiryOptions.Unit.PXAT);
+    }
+
+    /// Sets the expiry time of a key. A time in the past deletes the key immediately.
+    private void expire(Call call, ExpiryOptions.Unit unit) {
+        Request request = call.request();
+        if (request.size() > 3) {
+            call.answer(
+                    isCondition(request, 3)
+                            ? dependencies.withNamespace(CONDITIONS_UNSUPPORTED, request, 1)
+                            : Reply.error("Unsupported option " + request.text(3)));
+            return;
+        }
+        long expiry = expiryOptions.parse(request, 2, unit);
+        call.submit(
+                newExpiryWrite(arguments.key(call, 1), expiryOptions.isPast(expiry, unit) ? Lifetime.PLAIN : expiry),
+                outcome -> call.answer(replyTo(outcome)));
+    }
+
+    private static Reply replyTo(Outcome outcome) {
+        if (outcome instanceof Outcome.Written written) {
+            return written.existed() ? ONE : Replies.ZERO;
+        }
+        return isAbsent(outcome) ? Replies.ZERO : FailureReplies.of(outcome);
+    }
+
+    private static boolean isAbsent(Outcome outcome) {
+        return outcome instanceof Outcome.Failed(var failure) && failure == Failure.NO_SUCH_KEY;
+    }
+
+    private static boolean isCondition(Request request, int index) {
+        return request.is(index, "NX") || request.is(index, "XX") || request.is(index, "GT") || request.is(index, "LT");
+    }
+
+    /// Creates the operation that sets the expiry time of a key. With [Lifetime#PLAIN], the operation deletes the
+    /// key.
+    private ClientOperation newExpiryWrite(Key key, long expiry) {
+        return dependencies.newWrite(key, Mutation.of(null, expiry));
+    }
+
+    /// Implements `PERSIST`. A read determines the reply, and the write that follows removes the expiry time.
+    void persist(Call call) {
+        Key key = arguments.key(call, 1);
+        ReadThenWrite steps = new ReadThenWrite(call);
+        call.submit(
+                new ClientOperation.Get(key, 0),
+                outcome -> steps.onRead(outcome, object -> {
+                    long expiry = dependencies.expiryOf(key, object);
+                    return expiry == Expiry.NEVER || expiry == Lifetime.PLAIN ? Replies.ZERO : ONE;
+                }));
+        call.submit(newExpiryWrite(key, Lifetime.ENDLESS), steps::written);
+    }
+
+    /// Implements `GETEX`. Sets the expiry time only after a read has found a value to return.
+    void getEx(Call call) {
+        Request request = call.request();
+        Key key = arguments.key(call, 1);
+        boolean persists = request.size() == 3 && request.is(2, "PERSIST");
+        long expiry = request.size() == 2 ? Lifetime.KEPT : persists ? Lifetime.ENDLESS : parseExpiry(request);
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            ReadThenWrite steps = new ReadThenWrite(call);
+            if (outcome instanceof Outcome.Read(var object) && dependencies.isCollection(key, object)) {
+                call.answer(FailureReplies.of(Failure.WRONG_TYPE));
+                return;
+            }
+            steps.onRead(outcome, object -> value(key, object));
+            if (steps.keyExisted && expiry != Lifetime.KEPT) {
+                call.submit(newExpiryWrite(key, expiry), steps::written);
+            } else {
+                call.answer(steps.reply);
+            }
+        });
+    }
+
+    private long parseExpiry(Request request) {
+        ExpiryOptions.Unit unit = request.size() == 4 ? ExpiryOptions.unitAt(request, 2) : null;
+        if (unit == null) {
+            throw Arguments.syntaxError();
+        }
+        return expiryOptions.parseForWrite(request, 3, unit);
+    }
+
+    private Reply value(Key key, StoredObject object) {
+        List<Sibling> visible = dependencies.visibleSiblings(key, object);
+        var value = visible.isEmpty() ? null : visible.getFirst().value();
+        return value == null ? Replies.NULL : Reply.bulk(value.bytes());
+    }
+
+    void ttl(Call call) {
+        replyWithExpiry(call, expiry -> inSeconds(expiryOptions.millisUntil(expiry)));
+    }
+
+    void pttl(Call call) {
+        replyWithExpiry(call, expiryOptions::millisUntil);
+    }
+
+    void expireTime(Call call) {
+        replyWithExpiry(call, ExpiryCommands::inSeconds);
+    }
+
+    void pexpireTime(Call call) {
+        replyWithExpiry(call, expiry -> expiry);
+    }
+
+    /// Converts milliseconds to the nearest whole second, as Redis does.
+    private static long inSeconds(long millis) {
+        return (millis + MILLIS_PER_SECOND / 2) / MILLIS_PER_SECOND;
+    }
+
+    /// Reads the expiry time of the key, and replies with the result of `convert`. Replies with -2 if the key does not
+    /// exist, and with -1 if it does not expire.
+    private void replyWithExpiry(Call call, LongUnaryOperator convert) {
+        Key key = arguments.key(call, 1);
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            if (!(outcome instanceof Outcome.Read(var object))) {
+                call.answer(FailureReplies.of(outcome));
+                return;
+            }
+            long expiry = dependencies.expiryOf(key, object);
+            call.answer(
+                    expiry == Lifetime.PLAIN
+                            ? NO_KEY
+                            : expiry == Expiry.NEVER ? NO_EXPIRY : Reply.number(Math.max(0, convert.applyAsLong(expiry))));
+        });
+    }
+
+    /// Combines the outcomes of a read and of the write that follows it into one reply.
+    private final class ReadThenWrite {
+
+        private final Call call;
+        private Reply reply = Replies.NULL;
+        private boolean readFailed;
+        private boolean keyExisted;
+
+        ReadThenWrite(Call call) {
+            this.call = call;
+        }
+
+        private interface ObjectToReply {
+            Reply reply(StoredObject object);
+        }
+
+        void onRead(Outcome outcome, ObjectToReply toReply) {
+            if (outcome instanceof Outcome.Read(var object)) {
+                reply = toReply.reply(object);
+                keyExisted = object.isAliveAt(expiryOptions.now());
+            } else {
+                readFailed = true;
+                reply = FailureReplies.of(outcome);
+            }
+        }
+
+        /// Replies when the write has finished. The replica that coordinates the write may lack the value that the
+        /// read returned. In that case nothing was written, and the client is told to retry.
+        void written(Outcome outcome) {
+            if (isAbsent(outcome) && keyExisted) {
+                call.answer(FailureReplies.of(Failure.TRY_AGAIN));
+            } else if (isAbsent(outcome)) {
+                call.answer(reply);
+            } else if (outcome instanceof Outcome.Written) {
+                call.answer(readFailed ? FailureReplies.partlyWritten() : reply);
+            } else {
+                call.answer(FailureReplies.of(outcome));
+            }
+        }
+    }
+}

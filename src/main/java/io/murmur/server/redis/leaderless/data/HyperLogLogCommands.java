@@ -1,0 +1,129 @@
+package io.murmur.server.redis.leaderless.data;
+
+import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.encoding.hyperloglog.HyperLogLog;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
+import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogView;
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Implements `PFADD`, `PFCOUNT` and `PFMERGE` for leaderless (`active` and `passive`) keys. The `engine` package
+/// implements them for `raft` and `paxos` keys.
+final class HyperLogLogCommands {
+
+    private final DataDependencies dependencies;
+
+    HyperLogLogCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
+    }
+
+    /// Registers the handlers of these commands in `registry`.
+    void registerIn(CommandRegistry registry) {
+        registry.serve("PFADD", this::add).serve("PFCOUNT", this::count).serveAfterEarlier("PFMERGE", this::merge);
+    }
+
+    private void add(Call call) {
+        Request request = call.request();
+        List<byte[]> elements = new ArrayList<>(request.size() - 2);
+        for (int i = 2; i < request.size(); i++) {
+            elements.add(request.at(i));
+        }
+        mergeIntoKey(call, HyperLogLog.ofElements(elements), written -> Reply.number(written.number()));
+    }
+
+    private void count(Call call) {
+        readAll(call, 1, all -> call.answer(Reply.number(HyperLogLog.union(all).estimate())));
+    }
+
+    /// Implements `PFMERGE`: reads all source keys, and adds their registers to the target key. The target key does
+    /// not have to be read.
+    private void merge(Call call) {
+        if (call.request().size() == 2) {
+            mergeIntoKey(call, HyperLogLog.EMPTY, _ -> Replies.OK);
+        } else {
+            readAll(call, 2, all -> mergeIntoKey(call, HyperLogLog.union(all), _ -> Replies.OK));
+        }
+    }
+
+    /// Merges the registers of `sketch` into the key at argument 1.
+    private void mergeIntoKey(Call call, HyperLogLog sketch, Function<Outcome.Written, Reply> toReply) {
+        Key key = dependencies.arguments().key(call, 1);
+        call.submit(
+                dependencies.newWrite(key, new HyperLogLogAdd(sketch)),
+                outcome -> call.answer(
+                        outcome instanceof Outcome.Written written
+                                ? toReply.apply(written)
+                                : FailureReplies.of(outcome)));
+    }
+
+    /// Reads the keys from argument `from` on. Each key is read by a separate operation, so the result is not an
+    /// atomic snapshot.
+    private void readAll(Call call, int from, Consumer<List<HyperLogLog>> then) {
+        Request request = call.request();
+        List<Key> keys = new ArrayList<>(request.size() - from);
+        for (int i = from; i < request.size(); i++) {
+            keys.add(dependencies.arguments().key(call, i));
+        }
+        ReadCollector collector = new ReadCollector(call, keys.size(), then);
+        for (Key key : keys) {
+            call.submit(new ClientOperation.Get(key, 0), outcome -> collector.add(key, outcome));
+        }
+    }
+
+    /// Collects the HyperLogLogs of all keys of one command, and passes them on when every read has finished. If a
+    /// read failed, replies with the first error instead.
+    private final class ReadCollector {
+
+        private final Call call;
+        private final Consumer<List<HyperLogLog>> then;
+        private final List<HyperLogLog> all = new ArrayList<>();
+        private @Nullable Reply failed;
+        private int pending;
+
+        ReadCollector(Call call, int count, Consumer<List<HyperLogLog>> then) {
+            this.call = call;
+            this.then = then;
+            this.pending = count;
+        }
+
+        void add(Key key, Outcome outcome) {
+            if (outcome instanceof Outcome.Read(var object)) {
+                HyperLogLog sketch = HyperLogLogView.of(
+                        object,
+                        dependencies.namespaces().of(key).conflict(),
+                        dependencies.expiryOptions().now());
+                if (sketch == null) {
+                    fail(FailureReplies.of(Failure.WRONG_TYPE));
+                } else {
+                    all.add(sketch);
+                }
+            } else {
+                fail(FailureReplies.of(outcome));
+            }
+            pending--;
+            if (pending == 0) {
+                if (failed == null) {
+                    then.accept(all);
+                } else {
+                    call.answer(failed);
+                }
+            }
+        }
+
+        private void fail(Reply reply) {
+            failed = failed == null ? reply : failed;
+        }
+    }
+}

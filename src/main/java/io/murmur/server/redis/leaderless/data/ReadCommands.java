@@ -1,0 +1,146 @@
+package io.murmur.server.redis.leaderless.data;
+
+import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Implements `GET` and the other commands that read whole values or check whether keys exist, for leaderless
+/// (`active` and `passive`) keys. The `engine` package implements the same commands for `raft` and `paxos` keys.
+///
+/// A command with several keys reads each key in a separate operation, so the keys may be in different slots.
+public final class ReadCommands {
+
+    private static final Reply FOUND = Reply.number(1);
+    private static final Reply EMPTY_STRING = Reply.bulk("");
+
+    private final DataDependencies dependencies;
+
+    ReadCommands(DataDependencies dependencies) {
+        this.dependencies = dependencies;
+    }
+
+    void get(Call call) {
+        dependencies.readValue(call, ReadCommands::bulk);
+    }
+
+    void strlen(Call call) {
+        dependencies.readValue(call, value -> value == null ? Replies.ZERO : Reply.number(value.length()));
+    }
+
+    /// Implements `GETRANGE`. Both offsets are inclusive, and negative offsets count from the end.
+    void range(Call call) {
+        long first = call.request().number(2);
+        long last = call.request().number(3);
+        dependencies.readValue(call, value -> value == null ? EMPTY_STRING : Reply.bulk(slice(value.bytes(), first, last)));
+    }
+
+    private static byte[] slice(byte[] bytes, long first, long last) {
+        long from = Math.max(0, first < 0 ? bytes.length + first : first);
+        // As in Redis, an offset before the start of the value means the start, unless the range is reversed.
+        boolean isReversed = first < 0 && last < 0 && first > last;
+        long to = 1 + Math.min(bytes.length - 1, Math.max(0, last < 0 ? bytes.length + last : last));
+        return isReversed || from >= to ? new byte[0] : Arrays.copyOfRange(bytes, (int) from, (int) to);
+    }
+
+    void type(Call call) {
+        Key key = dependencies.arguments().key(call, 1);
+        call.submit(
+                new ClientOperation.Get(key, 0),
+                outcome -> call.answer(
+                        outcome instanceof Outcome.Read(var object)
+                                ? new Reply.Simple(typeName(dependencies.typeOf(key, object)))
+                                : FailureReplies.of(outcome)));
+    }
+
+    /// Returns the name that `TYPE` reports for a type.
+    public static String typeName(@Nullable KeyType type) {
+        return switch (type) {
+            case null -> "none";
+            case STRING -> "string";
+            case SET -> "set";
+            case HASH -> "hash";
+            case SORTED_SET -> "zset";
+        };
+    }
+
+    void mget(Call call) {
+        readAll(
+                call,
+                (key, object) -> dependencies.isCollection(key, object) ? Replies.NULL : bulk(dependencies.visibleValue(key, object)),
+                Reply.Array::new);
+    }
+
+    void exists(Call call) {
+        readAll(
+                call,
+                (key, object) -> dependencies.typeOf(key, object) == null ? Replies.ZERO : FOUND,
+                replies -> Reply.number(replies.stream().filter(FOUND::equals).count()));
+    }
+
+    private interface ObjectToReply {
+        Reply reply(Key key, StoredObject object);
+    }
+
+    private static Reply bulk(@Nullable Value value) {
+        return value == null ? Replies.NULL : Reply.bulk(value.bytes());
+    }
+
+    /// Reads every key of the request, and replies when all reads have finished.
+    ///
+    /// @param toReply converts one key to a reply
+    /// @param combine combines the replies of all keys
+    private void readAll(Call call, ObjectToReply toReply, Function<List<Reply>, Reply> combine) {
+        ReadCollector collector = new ReadCollector(call, toReply, call.request().size() - 1, combine);
+        Key[] keys = new Key[collector.pending];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = dependencies.arguments().key(call, i + 1);
+        }
+        for (int i = 0; i < keys.length; i++) {
+            int index = i;
+            call.submit(new ClientOperation.Get(keys[i], 0), outcome -> collector.add(index, keys[index], outcome));
+        }
+    }
+
+    /// Collects the values of all keys of one command, and replies when every read has finished. If a read failed,
+    /// the reply is the first error.
+    private static final class ReadCollector {
+
+        private final Call call;
+        private final ObjectToReply toReply;
+        private final Reply[] replies;
+        private final Function<List<Reply>, Reply> combine;
+        private @Nullable Outcome failed;
+        private int pending;
+
+        ReadCollector(Call call, ObjectToReply toReply, int count, Function<List<Reply>, Reply> combine) {
+            this.call = call;
+            this.toReply = toReply;
+            this.replies = new Reply[count];
+            this.combine = combine;
+            this.pending = count;
+        }
+
+        void add(int index, Key key, Outcome outcome) {
+            if (outcome instanceof Outcome.Read(var object)) {
+                replies[index] = toReply.reply(key, object);
+            } else if (failed == null) {
+                failed = outcome;
+            }
+            pending--;
+            if (pending == 0) {
+                call.answer(failed == null ? combine.apply(Arrays.asList(replies)) : FailureReplies.of(failed));
+            }
+        }
+    }
+}

@@ -1,9 +1,0 @@
-package io.murmur.shard;
-
-/// Receives the shard's timer ticks for as long as it needs them.
-interface Ticking {
-
-    boolean needsTicks();
-
-    void tick();
-}

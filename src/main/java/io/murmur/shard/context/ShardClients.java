@@ -1,0 +1,23 @@
+package io.murmur.shard.context;
+
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.resp.Reply;
+
+/// Receives the outcome of each request that was passed to `Shard.call`.
+public interface ShardClients {
+    /// The reply to a write that was not sent because too few replicas have disk space.
+    Reply DISK_FULL =
+    new Reply.Failure("DISKFULL", "too few replicas of the key have disk space for a write; not executed");
+
+    void answered(long id, Reply reply, Served served);
+
+    /// Reports that a request has ended without a reply, because it timed out or no majority was reachable.
+    ///
+    /// @param mayHaveRun whether the commands may have taken effect or may still take effect
+    void gaveUp(long id, boolean mayHaveRun);
+
+    /// Returns whether the client of a blocking command is still waiting.
+    default boolean isAwaited(long id) {
+        return true;
+    }
+}

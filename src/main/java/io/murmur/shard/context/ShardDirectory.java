@@ -1,0 +1,44 @@
+package io.murmur.shard.context;
+
+import io.murmur.log.Log;
+import io.murmur.log.LogSettings;
+import io.murmur.storage.rows.RocksRows;
+import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rows.StoredRows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The files of a shard in a directory of the real file system.
+public record ShardDirectory(Path path) implements ShardDisk {
+
+    /// Returns the directory of the log.
+    public Path log() {
+        return path.resolve("log");
+    }
+
+    @Override
+    public StoredRows openRows(long cacheBytes, long bufferBytes) throws IOException {
+        return new RocksRows(path.resolve(RowFiles.ROWS), cacheBytes, bufferBytes);
+    }
+
+    @Override
+    public boolean hasLog() {
+        return Files.exists(log());
+    }
+
+    @Override
+    public Log openLog(LogSettings settings, long known, Log.Reader reader, Log.Listener listener) throws IOException {
+        return Log.open(log(), settings, known, reader, listener);
+    }
+
+    @Override
+    public void setAside() throws IOException {
+        RowFiles.setAside(path);
+    }
+
+    @Override
+    public boolean hasSetAside() {
+        return Files.exists(RowFiles.asideOf(path));
+    }
+}

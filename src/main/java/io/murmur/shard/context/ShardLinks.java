@@ -1,0 +1,14 @@
+package io.murmur.shard.context;
+
+import io.murmur.machine.NodeId;
+
+/// The network between the shards of different nodes. A frame may be lost, delayed or duplicated.
+public interface ShardLinks {
+
+    /// Sends a frame. The shard of the other node receives it in `Shard.receive`.
+    void send(NodeId to, byte[] frame);
+
+    /// Returns whether a node has been heard from recently. This node itself is reachable if it is allowed to take
+    /// part in the cluster.
+    boolean isReachable(NodeId node);
+}

@@ -1,0 +1,145 @@
+package io.murmur.shard.health;
+
+import io.murmur.shard.hosting.Audits;
+import io.murmur.shard.hosting.Peers;
+import io.murmur.shard.hosting.ShardFiles;
+import io.murmur.shard.hosting.ShardThread;
+import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
+import io.murmur.storage.rows.RowFiles;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides when a node with corrupt rows may discard its replicas and fetch them again from the other nodes. An
+/// instance exists from the first corrupt row until the files are replaced. Used only on the shard's thread.
+///
+/// Discarding the replicas also discards this node's votes and log entries. So every group needs a majority without
+/// this node, and the replicas of that majority must just have read all their rows and found them equal.
+///
+/// A node that knows of corrupt rows reports its replicas as unreadable before it asks the other nodes. Two damaged
+/// nodes therefore never rely on each other.
+public final class DamageRepair {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DamageRepair.class);
+    private static final int PAUSE_MILLIS = 500;
+    private static final int PAUSE_MILLIS_MAX = 600_000;
+
+    private final ShardThread thread;
+    private final Peers peers;
+    private final ShardFiles files;
+    private final Consumer<Consumer<Audits>> auditor;
+    private final Runnable replaceFiles;
+    private boolean isComparing;
+    private int pauseMillis = PAUSE_MILLIS;
+    private long retryNanos;
+    private String loggedObstacle = "";
+
+    /// Creates the repair, which makes its first attempt at the next tick.
+    ///
+    /// @param auditor starts an audit on the shard
+    public DamageRepair(
+            ShardThread thread,
+            Peers peers,
+            ShardFiles files,
+            Consumer<Consumer<Audits>> auditor,
+            Runnable replaceFiles) {
+        this.thread = thread;
+        this.peers = peers;
+        this.files = files;
+        this.auditor = auditor;
+        this.replaceFiles = replaceFiles;
+        this.retryNanos = thread.now().nanos();
+    }
+
+    private SortedMap<GroupId, List<NodeId>> hosted() {
+        SortedMap<GroupId, List<NodeId>> hosted = new TreeMap<>();
+        peers.groups().forEach(group -> hosted.put(group, peers.votersOf(group)));
+        hosted.values().removeIf(members -> !members.contains(peers.self()));
+        return hosted;
+    }
+
+    /// Returns whether every group has enough replicas to form a majority without this node.
+    public boolean isPossible() {
+        return hosted().values().stream().allMatch(members -> hasMajority(members, _ -> true));
+    }
+
+    private boolean hasMajority(Collection<NodeId> members, Predicate<NodeId> counts) {
+        return members.stream()
+                        .filter(node -> !node.equals(peers.self()) && counts.test(node))
+                        .count()
+                >= Quorums.majorityOf(members.size());
+    }
+
+    /// Starts another attempt if one is due.
+    void tick() {
+        if (!isComparing && thread.now().hasReached(retryNanos)) {
+            String obstacle = obstacle();
+            if (obstacle == null) {
+                isComparing = true;
+                // Comparing all rows takes a long time, so check afterwards that the replicas are still available.
+                compare(true, () -> compare(false, replaceFiles));
+            } else {
+                postpone(obstacle, PAUSE_MILLIS);
+            }
+        }
+    }
+
+    private @Nullable String obstacle() {
+        if (!isPossible()) {
+            return "the repair needs at least three replicas. Restore a backup";
+        }
+        if (files.disk().hasSetAside()) {
+            return RowFiles.asideOf(files.disk().path())
+                    + " is left from earlier damage. Replace the disk, or move that directory away";
+        }
+        if (!files.hasSpaceForCopy()) {
+            return "the disk has no space for a second copy of the rows. Free disk space";
+        }
+        boolean hasMajorities = hosted().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
+        return hasMajorities ? null : "too few other replicas are available. Start or reconnect their nodes";
+    }
+
+    private void compare(boolean comparesRows, Runnable then) {
+        CompletableFuture<List<ComparedReplicas>> done = new CompletableFuture<>();
+        auditor.accept(audits -> audits.compare(List.copyOf(hosted().keySet()), comparesRows, 0, Integer.MAX_VALUE, done));
+        var _ = done.whenComplete((found, refused) -> thread.runLater(() -> {
+            if (refused == null && found.stream().allMatch(this::isIntactElsewhere)) {
+                then.run();
+            } else {
+                postpone("too few other replicas are known to be intact. Run bin/murmur verify", pauseMillis);
+                pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+            }
+        }));
+    }
+
+    private boolean isIntactElsewhere(ComparedReplicas found) {
+        return found.isFinished()
+                && found.differing().isEmpty()
+                && hasMajority(
+                        found.replicas().keySet(), node -> found.stateOf(node) == ComparedReplicas.State.COMPARED);
+    }
+
+    private void postpone(String obstacle, int millis) {
+        isComparing = false;
+        retryNanos = thread.now().nanosAfterMillis(millis);
+        if (!obstacle.equals(loggedObstacle)) {
+            loggedObstacle = obstacle;
+            LOG.error("The corrupt rows of {} namespaces cannot be repaired yet: {}", files.protocolNames(), obstacle);
+        }
+    }
+
+    /// Returns the reason why the last attempt was postponed, or an empty string if none was.
+    String lastObstacle() {
+        return loggedObstacle;
+    }
+}

@@ -1,0 +1,91 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.shard.rows.DetachedPage;
+import io.murmur.shard.rows.RecentRows;
+import io.murmur.consensus.group.message.GroupMessage.AskDigests;
+import io.murmur.consensus.group.message.GroupMessage.AskHeld;
+import io.murmur.consensus.group.message.GroupMessage.Condition;
+import io.murmur.consensus.group.message.GroupMessage.Digests;
+import io.murmur.consensus.group.message.GroupMessage.Held;
+import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
+import io.murmur.consensus.group.snapshot.RowSummaries;
+import io.murmur.machine.NodeId;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Serves the requests of [Audits] at one replica: it replies with the digests of a page of rows, or with the
+/// contents of some keys. The disk is read on a background thread.
+final class AuditedReplica {
+
+    private static final int PAGE_ROWS = 1_000;
+
+    private final ShardFiles files;
+    private final GroupHost host;
+    private final RecentRows rows;
+    private final BooleanSupplier isDamaged;
+
+    AuditedReplica(ShardFiles files, GroupHost host, BooleanSupplier isDamaged) {
+        this.files = files;
+        this.host = host;
+        this.rows = host.recentRows();
+        this.isDamaged = isDamaged;
+    }
+
+    void serve(NodeId from, AskDigests request) {
+        ReplicaStatus before = standing();
+        if (before.condition() != Condition.WHOLE) {
+            host.send(from, new Digests(request.requestId(), before, List.of(), null));
+            return;
+        }
+        DetachedPage page = rows.detach(request.after(), PAGE_ROWS);
+        AtomicReference<@Nullable Digests> read = new AtomicReference<>();
+        files.read(
+                () -> {
+                    try {
+                        DetachedPage.Content content = page.read();
+                        if (content != null) {
+                            read.set(RowSummaries.digests(request.requestId(), before, content.rows(), content.upTo()));
+                        }
+                    } catch (UncheckedIOException damaged) {
+                        read.set(new Digests(request.requestId(), unreadable(before), List.of(), null));
+                        throw damaged;
+                    }
+                },
+                () -> {
+                    Digests digests = read.get();
+                    if (digests != null) {
+                        host.send(from, digests);
+                    }
+                });
+    }
+
+    void serve(NodeId from, AskHeld request) {
+        files.read(() -> request.keys().forEach(rows::load), () -> {
+            ReplicaStatus standing = standing();
+            Held held;
+            try {
+                held = standing.condition() == Condition.WHOLE
+                        ? RowSummaries.held(request, standing, rows, host.group().contents(rows))
+                        : new Held(request.requestId(), standing, List.of());
+            } catch (UncheckedIOException damaged) {
+                held = new Held(request.requestId(), unreadable(standing), List.of());
+            }
+            host.send(from, held);
+        });
+    }
+
+    /// Returns the status that this replica reports. A node that knows of corrupt rows reports all its replicas as
+    /// unreadable. It may soon discard them, so `DamageRepair` on other nodes must not rely on them.
+    private ReplicaStatus standing() {
+        return isDamaged.getAsBoolean()
+                ? unreadable(host.group().standing())
+                : host.group().standing();
+    }
+
+    private static ReplicaStatus unreadable(ReplicaStatus standing) {
+        return new ReplicaStatus(standing.applied(), Condition.UNREADABLE, standing.leader());
+    }
+}

@@ -1,0 +1,132 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.shard.context.ShardClients;
+import io.murmur.shard.context.ShardContext;
+import io.murmur.shard.context.ShardView;
+import io.murmur.consensus.group.caller.CallerStep;
+import io.murmur.consensus.group.caller.Departure;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Requester;
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.resp.Reply;
+import java.util.List;
+
+/// The sending side of one group on this node. It passes the commands of this node's clients to the group's
+/// [Requester], which sends them to the leader or proposer and retries them. It also connects the requester to the
+/// shard's clock and network.
+///
+/// Every node has an instance for every group, even if it has no replica of that group.
+public final class CalledGroup implements CallerStep, Ticking {
+
+    private final GroupId group;
+    private final Requester caller;
+    private final ShardView view;
+    private final Batch batch;
+    private final ShardClients clients;
+    private final ShardContext context;
+    private List<NodeId> voters;
+
+    CalledGroup(
+            GroupId group,
+            List<NodeId> voters,
+            Requester caller,
+            ShardView view,
+            Batch batch,
+            ShardClients clients,
+            ShardContext context) {
+        this.group = group;
+        this.voters = voters;
+        this.caller = caller;
+        this.view = view;
+        this.batch = batch;
+        this.clients = clients;
+        this.context = context;
+    }
+
+    public List<NodeId> voters() {
+        return voters;
+    }
+
+    void call(GroupRequest call, int timeoutMillis) {
+        caller.submit(call, timeoutMillis, this);
+    }
+
+    void follow(List<NodeId> next) {
+        voters = next;
+        caller.follow(next, this);
+    }
+
+    void drop() {
+        caller.drop();
+    }
+
+    void receive(NodeId from, GroupMessage.ToCaller answer) {
+        caller.receive(from, answer, this);
+    }
+
+    @Override
+    public boolean needsTicks() {
+        return caller.needsTicks();
+    }
+
+    @Override
+    public void tick() {
+        caller.tick(this);
+    }
+
+    @Override
+    public Now now() {
+        return view.now();
+    }
+
+    @Override
+    public long replyArrivedNanos() {
+        return batch.arrivedNanos();
+    }
+
+    @Override
+    public Departure departure() {
+        return batch.departure();
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return view.isReachable(node);
+    }
+
+    @Override
+    public boolean isDelayed(NodeId node) {
+        return view.isBusy(node);
+    }
+
+    @Override
+    public void send(NodeId to, Message message) {
+        batch.send(group, to, (GroupMessage) message);
+    }
+
+    @Override
+    public void answer(long id, Reply reply, Served served) {
+        clients.answered(id, reply, served);
+    }
+
+    @Override
+    public void giveUp(long id, boolean mayHaveRun) {
+        clients.gaveUp(id, mayHaveRun);
+    }
+
+    @Override
+    public boolean isAwaited(long id) {
+        return clients.isAwaited(id);
+    }
+
+    @Override
+    public void deliver(Notice notice) {
+        context.deliver(notice);
+    }
+}

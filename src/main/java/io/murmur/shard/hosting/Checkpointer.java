@@ -1,0 +1,213 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.log.Log;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Safeguard;
+import io.murmur.storage.FreeSpace;
+import io.murmur.storage.rows.StoredRows;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/// Writes checkpoints, so that the log can be released. Used only on the shard's thread.
+///
+/// A checkpoint writes the changed rows of each group to RocksDB, together with the state of the group's protocol.
+/// The write runs in the background. It becomes durable only when RocksDB flushes its write buffer. After that flush,
+/// this class releases the log records that the checkpoint covers.
+final class Checkpointer {
+
+    /// The longest time between two flushes. Even a few rows are flushed after this time, because a restart must
+    /// replay the log from the last flush.
+    private static final int FLUSH_MILLIS = 60_000;
+
+    /// A checkpoint begins when the log has grown by this number of bytes per group, within the two limits below.
+    /// Rare checkpoints keep rows in memory, where every garbage collection copies them. Frequent checkpoints write
+    /// the state of the groups more often.
+    private static final long LOGGED_BYTES_PER_GROUP = 4 << 10;
+
+    private static final long LOGGED_BYTES_MIN = 128 << 10;
+    private static final long LOGGED_BYTES_MAX = 1 << 20;
+
+    /// A flush in progress, and the part of the log that can be released when it ends.
+    ///
+    /// @param needed the first log record that is still needed after the flush
+    /// @param replayedBytes the number of bytes that a restart no longer has to replay after the flush
+    private record Flush(long needed, long replayedBytes) {}
+
+    private final ShardThread thread;
+    private final ShardFiles files;
+    private final Batch batch;
+    private final ShardFiles.Owner owner;
+    private final Executor background;
+    private final StoredRows stored;
+    private final Log log;
+    private final long dirtyBytesMax;
+    private boolean isRunning;
+    private boolean isUnflushed;
+
+    /// The approximate size of the changes that have not been written to RocksDB.
+    private long dirtyBytes;
+
+    private long loggedBytes;
+    /// The number of log bytes that a restart would read into memory. This needs a limit of its own, because a few
+    /// rows that change constantly never fill RocksDB's write buffer.
+    private long replayedBytes;
+    private long flushNanos;
+
+    /// The last log record at the time of the previous flush.
+    private long flushedRecord;
+
+    private @Nullable Flush flush;
+
+    Checkpointer(ShardThread thread, ShardFiles files, Batch batch, ShardFiles.Owner owner, Executor background) {
+        this.thread = thread;
+        this.files = files;
+        this.batch = batch;
+        this.owner = owner;
+        this.background = background;
+        this.stored = files.stored();
+        this.log = files.log();
+        this.dirtyBytesMax = files.settings().dirtyBytesMax();
+        this.flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
+    }
+
+    /// Records that rows of about this size are going to change.
+    void noteChanged(long bytes) {
+        dirtyBytes += bytes;
+    }
+
+    /// Records that a record of this size is being appended to the log. Its bytes also count as changed rows.
+    void noteLogged(long bytes) {
+        noteChanged(bytes);
+        loggedBytes += bytes;
+        replayedBytes += bytes;
+    }
+
+    /// Returns whether changes arrive faster than the disk can write them, so that the shard must wait.
+    boolean isFull() {
+        return isRunning && dirtyBytes > 2 * dirtyBytesMax;
+    }
+
+    /// Begins a checkpoint if enough has been logged or changed since the last one.
+    void beginIfLarge() {
+        long groups = owner.hosted().size();
+        if (loggedBytes > Math.clamp(groups * LOGGED_BYTES_PER_GROUP, LOGGED_BYTES_MIN, LOGGED_BYTES_MAX)) {
+            loggedBytes = 0;
+            begin();
+        } else if (dirtyBytes > dirtyBytesMax) {
+            begin();
+        }
+    }
+
+    /// Begins a checkpoint if one is needed and possible.
+    void begin() {
+        // Wait for the next call if some changes are not in the log yet, unless the log needs this checkpoint to free
+        // space.
+        boolean isEarly = batch.hasRecord() && log.hasRoom();
+        if (isRunning || isEarly || !files.uses(stored)) {
+            return;
+        }
+        List<GroupHost> included =
+                owner.hosted().stream().filter(GroupHost::needsCheckpoint).toList();
+        boolean hasChanges = !included.isEmpty() || files.decisions().needsCheckpoint();
+        if (!hasChanges && !isUnflushed) {
+            return;
+        }
+        FreeSpace room = files.room();
+        // When disk space is low, the log must reuse its files instead of growing.
+        boolean isFlushDue = included.stream().anyMatch(host -> host.group().needsFlush())
+                || thread.now().hasReached(flushNanos)
+                || replayedBytes > 2 * dirtyBytesMax
+                || room != FreeSpace.ENOUGH
+                || log.shortage() != null;
+        // A flush that runs out of disk space would stop the node.
+        if (room != FreeSpace.NONE && (hasChanges || isFlushDue)) {
+            write(included, isFlushDue);
+        }
+    }
+
+    private void write(List<GroupHost> included, boolean isFlushDue) {
+        isRunning = true;
+        long bytes = dirtyBytes;
+        long last = log.last();
+        Invariant.check(files.progress().isSynced(last), "a checkpoint must not be ahead of the synced log");
+        List<StoredRows.Changes> changes = new ArrayList<>();
+        included.forEach(host -> changes.add(host.beginCheckpoint()));
+        if (files.decisions().needsCheckpoint()) {
+            changes.add(new StoredRows.Changes(
+                    HostedCoordinator.DECISIONS, Map.of(), files.decisions().beginCheckpoint()::accept));
+        }
+        background.execute(() -> {
+            try {
+                stored.write(changes, last);
+                boolean flushes = isFlushDue || stored.isFull();
+                // A second full write buffer waits for the flush of the first one. This limits the memory of the
+                // buffers.
+                if (isFlushDue || (flushes && stored.isFlushing())) {
+                    stored.flush();
+                } else if (flushes) {
+                    // Flush without waiting, so that checkpoints continue. Rows that waited for the flush would move
+                    // to the old generation of the heap.
+                    stored.beginFlush();
+                }
+                boolean isFlushing = stored.isFlushing();
+                end(() -> onWritten(included, bytes, last, flushes, isFlushing));
+            } catch (IOException failed) {
+                end(() -> thread.interrupted(String.valueOf(failed.getMessage()), failed));
+            }
+        });
+    }
+
+    private void end(Runnable then) {
+        thread.runLater(() -> {
+            isRunning = false;
+            if (files.uses(stored)) {
+                then.run();
+            }
+        });
+    }
+
+    /// Completes a checkpoint whose rows have been written, and releases the log if a flush has ended.
+    ///
+    /// @param last the last log record at the time when the checkpoint began
+    /// @param flushes whether a flush has begun that includes this checkpoint
+    /// @param isFlushing whether that flush, or an earlier one, is still running
+    private void onWritten(List<GroupHost> included, long bytes, long last, boolean flushes, boolean isFlushing) {
+        isUnflushed = !flushes || isFlushing;
+        Invariant.check(bytes <= dirtyBytes, "a checkpoint cannot write more than has changed");
+        dirtyBytes -= bytes;
+        included.forEach(GroupHost::endCheckpoint);
+        if (flushes) {
+            flush = new Flush(firstNeeded(last), replayedBytes - dirtyBytes);
+        }
+        boolean waits = isFlushing && files.settings().safeguards().has(Safeguard.RELEASE_AFTER_FLUSH);
+        if (flush != null && !waits) {
+            flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
+            replayedBytes -= flush.replayedBytes();
+            log.release(flush.needed());
+            flush = null;
+        }
+    }
+
+    /// Returns the first log record that any group still needs once the checkpoint at record `last` is on disk.
+    ///
+    /// A group without a leader or a majority cannot commit its last entries. Those entries would keep the shared log
+    /// from being released for all groups, so this method has them written again at the end of the log.
+    private long firstNeeded(long last) {
+        long needed = last + 1;
+        long stale = Math.min(flushedRecord + 1, log.firstOfSegment());
+        boolean rewrites = files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG);
+        for (GroupHost host : owner.hosted()) {
+            long first = host.group().neededFrom(last);
+            needed = Math.min(needed, first);
+            if (first < stale && rewrites && files.mayWrite()) {
+                host.touch().rewrite(log.recordBytesMax() / 2);
+            }
+        }
+        flushedRecord = last;
+        return needed;
+    }
+}

@@ -1,0 +1,228 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.shard.context.ShardContext;
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.context.ShardView;
+import io.murmur.shard.rows.RecentRows;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.machine.Budget;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.storage.rows.StoredRows;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// The services that the shard provides to one replica: its rows, the log, the network and the clock. The shard calls
+/// the replica through [HostedGroup], and the replica calls the shard through this class.
+///
+/// Used only on the shard's thread.
+public final class GroupHost {
+
+    /// The parts of the shard that all its replicas share.
+    ///
+    /// @param copying limits the rate at which snapshots are copied to this node
+    public record Shared(
+            ShardThread thread,
+            Peers peers,
+            Batch batch,
+            ShardFiles files,
+            ShardContext context,
+            Engine engine,
+            Budget copying,
+            SplittableRandom random) {}
+
+    private final GroupId id;
+    private final GroupProtocol protocol;
+    private final Shared shared;
+    private final RecentRows rows;
+    private final HostedGroup group;
+
+    /// The rows that are being read from disk. Commands request their rows again whenever any read completes, so this
+    /// set prevents duplicate reads.
+    private final Set<WantedRows> loading = new HashSet<>();
+
+    /// Whether the replica has written a log record since the last checkpoint. It starts as true, because the records
+    /// that were replayed at startup may exist only in the log.
+    private boolean isDirty = true;
+
+    GroupHost(GroupId id, GroupProtocol protocol, StoredGroup stored, Shared shared) {
+        this.id = id;
+        this.protocol = protocol;
+        this.shared = shared;
+        this.rows = new RecentRows(id, shared.files().stored(), shared.files().cache());
+        this.group = stored.start(this, shared.peers().replicasOf(id));
+    }
+
+    public GroupId id() {
+        return id;
+    }
+
+    public ShardView view() {
+        return shared.peers();
+    }
+
+    public ShardSettings settings() {
+        return shared.files().settings();
+    }
+
+    /// Returns the engine that executes commands.
+    public Engine engine() {
+        return shared.engine();
+    }
+
+    public CommandEnvironment surroundings() {
+        return shared.context().surroundingsOf(id);
+    }
+
+    /// Returns a new source of random numbers.
+    public RandomGenerator random() {
+        return shared.random().split();
+    }
+
+    /// Returns the time at which the message that is being handled reached this node.
+    public long arrivedNanos() {
+        return shared.batch().arrivedNanos();
+    }
+
+    /// Returns the duration of the last sync of the log.
+    public long lastSyncNanos() {
+        return shared.batch().lastSyncNanos();
+    }
+
+    /// Returns the current monotonic time. Unlike [ShardView#now], it advances during a long command.
+    public long runningNanos() {
+        return shared.thread().nanos();
+    }
+
+    // The batch.
+
+    /// Returns the replica, and makes sure that [HostedGroup#endBatch] is called for it in this batch.
+    public HostedGroup touch() {
+        shared.batch().touched.add(this);
+        return group;
+    }
+
+    /// Queues a message. It is sent when the batch ends, before the log is synced.
+    public void send(NodeId to, Message message) {
+        if (message instanceof GroupMessage common) {
+            shared.batch().send(id, to, common);
+        } else {
+            shared.batch().send(id, to, message, protocol);
+        }
+    }
+
+    /// Queues a message for all nodes, including this node.
+    public void announce(Message message) {
+        shared.context().nodes().forEach(node -> send(node, message));
+    }
+
+    /// Adds a record to the log. The record is on disk when [HostedGroup#synced] is called.
+    public void write(Consumer<BytesWriter> record) {
+        isDirty = true;
+        shared.batch().write(this, protocol.kind(), record);
+    }
+
+    /// Returns the number of the log record that will contain the data that is written now.
+    public long nextRecord() {
+        return shared.files().log().last() + 1;
+    }
+
+    /// Announces that the replica will write about this number of additional bytes when its batch ends.
+    public void grew(long bytes) {
+        shared.batch().expectBytes(bytes);
+    }
+
+    /// Returns whether a command that has waited for the disk may run in this batch.
+    public boolean hasRoom() {
+        return shared.batch().hasCapacity();
+    }
+
+    /// Returns whether the replica may start a write of its own accord, for example to delete expired keys.
+    public boolean mayWrite() {
+        return shared.files().mayWrite();
+    }
+
+    /// Stops the node because its disk lacks data that the node has acknowledged.
+    public void stopRolledBack(String message) {
+        shared.thread().stopRolledBack(message);
+    }
+
+    // The rows.
+
+    public Rows rows() {
+        return rows;
+    }
+
+    /// Reads rows from disk on a background thread.
+    ///
+    /// @param then runs in a batch of this replica when the rows are in memory
+    public void load(WantedRows wanted, Runnable then) {
+        if (loading.add(wanted)) {
+            RecentRows.BackgroundRead reading = rows.read(wanted);
+            shared.files().read(reading, () -> {
+                loading.remove(wanted);
+                rows.loaded(reading);
+                then.run();
+                touch();
+            });
+        }
+    }
+
+    /// Returns whether these rows are being read from disk.
+    public boolean isLoading(WantedRows wanted) {
+        return loading.contains(wanted);
+    }
+
+    /// Releases the rows that were loaded for waiting commands. See [RecentRows#forgetLoaded].
+    public void forgetLoaded(boolean keepsPages) {
+        rows.forgetLoaded(keepsPages);
+    }
+
+    /// Returns whether the last search for expired keys has probably left some of them.
+    public boolean hasManyExpired() {
+        return rows.hasManyExpired();
+    }
+
+    /// Returns whether the rate limit allows another page of a snapshot.
+    public boolean mayCopy() {
+        return shared.copying().mayProceed(shared.thread().now());
+    }
+
+    /// Counts a received page of a snapshot against the rate limit.
+    public void copied(long bytes) {
+        shared.copying().spend(bytes);
+    }
+
+    // Methods for the shard.
+
+    public HostedGroup group() {
+        return group;
+    }
+
+    RecentRows recentRows() {
+        return rows;
+    }
+
+    boolean needsCheckpoint() {
+        return isDirty || rows.hasChanged() || group.needsFlush();
+    }
+
+    StoredRows.Changes beginCheckpoint() {
+        isDirty = false;
+        return new StoredRows.Changes(id, rows.beginCheckpoint(), group.beginCheckpoint());
+    }
+
+    void endCheckpoint() {
+        rows.endCheckpoint();
+        touch().endCheckpoint();
+    }
+}

@@ -1,0 +1,40 @@
+package io.murmur.shard.hosting;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// A set of the shard's groups, in insertion order. Every message adds a group to such a set, so it uses one bit per
+/// group instead of a hash table.
+public final class GroupSet {
+    private final BitSet numbers = new BitSet();
+    private List<GroupHost> groups = new ArrayList<>();
+
+    void add(GroupHost host) {
+        if (!numbers.get(host.id().number())) {
+            numbers.set(host.id().number());
+            groups.add(host);
+        }
+    }
+
+    public boolean isEmpty() {
+        return groups.isEmpty();
+    }
+
+    int size() {
+        return groups.size();
+    }
+
+    void forEach(Consumer<GroupHost> action) {
+        groups.forEach(action);
+    }
+
+    /// Empties the set, and returns the groups that it contained.
+    public List<GroupHost> clear() {
+        List<GroupHost> taken = groups;
+        groups = new ArrayList<>(2 * taken.size());
+        numbers.clear();
+        return taken;
+    }
+}

@@ -1,0 +1,325 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Requester;
+import io.murmur.machine.Invariant;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.storage.rows.StoredRows;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The table of the shard's groups. It holds the replicas that this node hosts, and a [CalledGroup] for every group
+/// of the cluster, through which this node's clients reach that group.
+///
+/// The table delivers messages and timer ticks to them. It also creates and drops them when the partition map
+/// changes. Used only on the shard's thread.
+public final class GroupTable {
+
+    private static final int TICK_MILLIS = 10;
+
+    /// Replicas get only every n-th tick, where n is this number. Their timeouts are longer than that interval, and
+    /// there may be many replicas.
+    private static final int REPLICA_TICKS = 4;
+
+    public final Audits audits;
+    public final HostedCoordinator transactions;
+
+    private final ShardDependencies dependencies;
+    private final GroupHost.Shared shared;
+    private final Peers peers;
+    private final Protocols protocols;
+    private final Caller caller;
+    private final ReplyRouter replies;
+    private final BooleanSupplier isDamaged;
+    private final Map<GroupId, GroupHost> hosted = new LinkedHashMap<>();
+    private final Map<GroupId, CalledGroup> called = new LinkedHashMap<>();
+
+    /// For each moving group in which this node has caught up, the epoch in which it caught up.
+    private final Map<GroupId, Long> caughtUp = new ConcurrentHashMap<>();
+
+    /// Notifies a replica of the last recovery. It is kept so that replicas that are created later are notified too.
+    private Consumer<HostedGroup> recovery = _ -> {};
+
+    /// The callers, the audits and the transaction coordinator, for as long as they need ticks.
+    private final Set<Ticking> ticking = new LinkedHashSet<>();
+
+    /// The replicas that have been active since their last tick.
+    private final GroupSet active = new GroupSet();
+
+    private boolean isTickDue;
+    private long ticks;
+
+    /// Creates the table, with a caller for every group. [#startStoredReplicas] starts the replicas.
+    ///
+    /// @param start the start number of this process, see [Caller]
+    /// @param isDamaged tests whether the rows are known to be corrupt
+    public GroupTable(
+            ShardDependencies dependencies,
+            GroupHost.Shared shared,
+            Protocols protocols,
+            long start,
+            BooleanSupplier isDamaged,
+            CommitCounts counts) {
+        this.dependencies = dependencies;
+        this.shared = shared;
+        this.peers = shared.peers();
+        this.protocols = protocols;
+        this.caller = new Caller(dependencies.self(), start);
+        this.isDamaged = isDamaged;
+        this.audits = new Audits(
+                peers,
+                shared.batch(),
+                group -> protocols.of(group).kind() == GroupProtocol.RAFT,
+                shared.thread().nanos());
+        this.transactions = new HostedCoordinator(dependencies, shared, this, caller, counts);
+        this.replies = new ReplyRouter(dependencies.clients(), transactions);
+        ticking.add(transactions);
+        peers.replicas().forEach(this::updateCaller);
+    }
+
+    public Map<GroupId, GroupHost> hosted() {
+        return hosted;
+    }
+
+    /// Starts the replicas that were found on disk. It skips any group that was dropped while the files were being
+    /// opened.
+    public void startStoredReplicas() {
+        SortedMap<GroupId, StoredGroup> found = shared.files().takeStoredGroups();
+        found.keySet().retainAll(peers.groups());
+        found.forEach(this::start);
+    }
+
+    /// Starts a new replica whose blank checkpoint is on disk.
+    public void startBlank(GroupId group, StoredRows.State blank) {
+        // The cache may still hold rows of an earlier replica of this group.
+        shared.files().cache().clear();
+        start(group, protocols.restore(group, blank, shared.files().settings())).touch();
+    }
+
+    private GroupHost start(GroupId group, StoredGroup stored) {
+        Invariant.check(!hosted.containsKey(group), "a node must have only one replica of a group");
+        GroupHost host = new GroupHost(group, protocols.of(group), stored, shared);
+        recovery.accept(host.group());
+        hosted.put(group, host);
+        return host;
+    }
+
+    /// Drops all replicas from memory. For the other nodes, the effect is the same as if this process had exited.
+    public void stopReplicas() {
+        hosted.clear();
+        active.clear();
+        ticking.clear();
+        ticking.addAll(called.values());
+        ticking.add(audits);
+        ticking.add(transactions);
+        tickLater();
+    }
+
+    // The partition map.
+
+    /// Applies a new partition map.
+    ///
+    /// @param hasLostData see `NodeDisk`
+    public void follow(SortedMap<GroupId, Replicas> next, boolean hasLostData) {
+        SortedMap<GroupId, Replicas> before = peers.replicas();
+        peers.follow(next);
+        before.keySet().stream().filter(group -> !next.containsKey(group)).forEach(this::drop);
+        next.forEach((group, replicas) -> {
+            if (!replicas.equals(before.get(group))) {
+                updateCaller(group, replicas);
+                updateReplica(group, replicas, hasLostData);
+            }
+        });
+    }
+
+    private void updateCaller(GroupId group, Replicas replicas) {
+        CalledGroup known = called.get(group);
+        if (known == null) {
+            Requester fresh = protocols
+                    .of(group)
+                    .requester(
+                            caller, replicas.voters(), shared.files().settings().caller());
+            called.put(
+                    group,
+                    new CalledGroup(
+                            group, replicas.voters(), fresh, peers, shared.batch(), replies, dependencies.context()));
+        } else {
+            known.follow(replicas.voters());
+        }
+    }
+
+    /// Creates, updates or drops this node's replica of a group, as `replicas` requires.
+    public void updateReplica(GroupId group, Replicas replicas, boolean hasLostData) {
+        GroupHost host = hosted.get(group);
+        if (!replicas.has(dependencies.self())) {
+            dropReplica(group);
+        } else if (host == null) {
+            shared.files().hosting().add(group, protocols.blank(group, dependencies.self(), replicas, !hasLostData));
+        } else {
+            host.touch().follow(replicas);
+        }
+    }
+
+    /// Drops a group whose namespace has changed its protocol. Its pending requests end when they time out.
+    private void drop(GroupId group) {
+        dropReplica(group);
+        Objects.requireNonNull(called.remove(group)).drop();
+        caughtUp.remove(group);
+    }
+
+    private void dropReplica(GroupId group) {
+        GroupHost host = hosted.remove(group);
+        shared.files().hosting().drop(group, host != null);
+        if (host != null) {
+            host.group().leave();
+        }
+    }
+
+    /// Checks whether this node's replica of a moving group is ready for the next stage of the move. [#hasCaughtUp]
+    /// returns the result.
+    public void catchUp(GroupId group) {
+        GroupHost host = hosted.get(group);
+        if (host != null && peers.takesPart() && host.touch().hasCaughtUp()) {
+            caughtUp.put(group, peers.replicasOf(group).epoch());
+        }
+    }
+
+    /// Returns whether [#catchUp] has found the replica ready in the given epoch. May be called from any thread.
+    public boolean hasCaughtUp(GroupId group, long epoch) {
+        return Long.valueOf(epoch).equals(caughtUp.get(group));
+    }
+
+    /// Notifies all replicas of a recovery, including replicas that are created later.
+    public void followRecovery(Consumer<HostedGroup> notification) {
+        recovery = notification;
+        hosted.values().forEach(host -> notification.accept(host.touch()));
+    }
+
+    // Messages and time.
+
+    /// Returns the caller for a group, or null if the group no longer exists.
+    public @Nullable
+    CalledGroup called(GroupId group) {
+        return called.get(group);
+    }
+
+    /// Sends a request to one group. The request fails as not executed if the group does not exist any more.
+    public void call(GroupId group, GroupRequest request, int timeoutMillis) {
+        CalledGroup target = called.get(group);
+        if (target == null) {
+            replies.gaveUp(request.id(), false);
+        } else {
+            target.call(request, timeoutMillis);
+            keepTicking(target);
+        }
+    }
+
+    /// Delivers a message to the caller, the audits, the transaction coordinator or the replica that it is meant for.
+    public void deliver(Arrivals.Addressed one) {
+        switch (one.message()) {
+            case GroupMessage.ToCaller reply -> {
+                CalledGroup calledGroup = called.get(one.group());
+                if (calledGroup != null) {
+                    calledGroup.receive(one.from(), reply);
+                }
+            }
+            case GroupMessage.ToAuditor reply -> audits.receive(one.group(), one.from(), reply);
+            case GroupMessage.InDoubt doubt -> transactions.touch().receive(doubt);
+            case Message other -> {
+                GroupHost host = hosted.get(one.group());
+                if (host != null) {
+                    deliver(host, one.from(), other);
+                } else if (other instanceof GroupMessage.Submit submit) {
+                    shared.batch().send(one.group(), one.from(), GroupReplica.notHere(submit));
+                }
+            }
+        }
+    }
+
+    private void deliver(GroupHost host, NodeId from, Message message) {
+        HostedGroup replica = host.touch();
+        switch (message) {
+            case GroupMessage.AskDigests ask -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, ask);
+            case GroupMessage.AskHeld ask -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, ask);
+            case Message other -> replica.receive(from, other);
+        }
+    }
+
+    public void endBatch(GroupHost host) {
+        host.group().endBatch();
+        active.add(host);
+    }
+
+    /// Makes the replicas delete their expired keys.
+    ///
+    /// If a leader has no expired keys now but a key expires before the next call, this method schedules that
+    /// deletion for the exact time. In all other cases a replica waits for the next call, so that keys which expire
+    /// continuously share their log entries.
+    ///
+    /// @param periodMillis the time until the next call
+    public void expire(int periodMillis) {
+        long nowMillis = shared.thread().now().wallMillis();
+        for (GroupHost host : hosted.values()) {
+            long nextMillis = host.recentRows().nextExpiryMillis();
+            expire(host);
+            if (nextMillis > nowMillis
+                    && nextMillis - nowMillis < periodMillis
+                    && host.group().isLeader()) {
+                shared.thread().runAfter(nextMillis - nowMillis + 1, () -> expire(host));
+            }
+        }
+    }
+
+    private void expire(GroupHost host) {
+        if (shared.files().mayWrite() && host.equals(hosted.get(host.id()))) {
+            host.touch().expire();
+        }
+    }
+
+    /// Sends ticks to `waiting` for as long as it needs them.
+    public void keepTicking(Ticking waiting) {
+        ticking.add(waiting);
+    }
+
+    /// Schedules the next tick if anything needs one. An idle shard gets no ticks.
+    public void tickLater() {
+        if (!(ticking.isEmpty() && active.isEmpty()) && !isTickDue) {
+            isTickDue = true;
+            shared.thread().runAfter(TICK_MILLIS, this::tick);
+        }
+    }
+
+    private void tick() {
+        isTickDue = false;
+        if (++ticks % REPLICA_TICKS == 0 && peers.takesPart()) {
+            for (GroupHost host : active.clear()) {
+                if (host.group().needsTicks()) {
+                    host.touch().tick();
+                }
+            }
+        }
+        List<Ticking> due = List.copyOf(ticking);
+        ticking.clear();
+        for (Ticking one : due) {
+            one.tick();
+            if (one.needsTicks()) {
+                ticking.add(one);
+            }
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.snapshot.RowSummaries;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.storage.rows.StoredRows;
+import java.util.Set;
+
+/// The replica of a group on this node, as the shard sees it. Each protocol implements this interface. The replica
+/// reaches the log, its rows and the network through its [GroupHost].
+///
+/// In a batch, the shard calls [#receive] for each message, and then [#endBatch]. If the replica has written to the
+/// log, [#appended] and [#synced] follow. All methods are called on the shard's thread.
+public interface HostedGroup {
+
+    // Batches.
+
+    /// Handles a message of the replica's protocol, or a [GroupMessage] such as a client's command.
+    void receive(NodeId from, Message message);
+
+    /// Writes the records and sends the messages that result from this batch.
+    void endBatch();
+
+    /// Notifies the replica that the records it has written so far are being appended to the log.
+    void appended();
+
+    /// Notifies the replica that its records up to the last call of [#appended] are on disk.
+    void synced();
+
+    /// Returns whether the replica is waiting for something, and therefore needs calls of [#tick]. An idle replica
+    /// gets no ticks.
+    boolean needsTicks();
+
+    void tick();
+
+    /// Deletes the keys that have expired.
+    void expire();
+
+    // Checkpoints.
+
+    /// Returns whether the replica needs a checkpoint that is flushed immediately, for example after a snapshot
+    /// transfer.
+    boolean needsFlush();
+
+    /// Begins a checkpoint, and returns the protocol state that matches the replica's current rows.
+    StoredRows.State beginCheckpoint();
+
+    /// Notifies the replica that the state and the rows of the checkpoint have been written.
+    void endCheckpoint();
+
+    /// Returns the first log record that the replica still needs once its last checkpoint is on disk.
+    ///
+    /// @param synced the last log record that is on disk
+    long neededFrom(long synced);
+
+    /// Appends the log entries that the replica still needs to the log again, so that their old records can be
+    /// released. Does nothing if the entries are larger than `bytesMax`.
+    void rewrite(long bytesMax);
+
+    // Moves and recovery.
+
+    /// Applies a new partition map in which this node still has a replica of the group.
+    void follow(Replicas replicas);
+
+    /// Notifies the replica that the partition map has removed it from this node. The replica must abandon any work
+    /// in progress.
+    void leave();
+
+    /// Returns whether the move of this group may advance to its next stage. If the replica does not know yet, it
+    /// asks the other replicas.
+    boolean hasCaughtUp();
+
+    /// Returns whether the replica can vote, which means that it has recovered from any loss of data.
+    boolean isVoter();
+
+    /// Returns whether the replica has received what it missed while the node was down.
+    boolean isUpToDate();
+
+    /// Asks the other replicas for what this replica has missed. The shard calls it ten times a second while a
+    /// majority is reachable, until the replica is up to date.
+    ///
+    /// @param ticks a counter that grows by one between two such calls
+    /// @param stalled the result of the previous call
+    /// @return the number of consecutive calls for which the group has been unable to serve
+    int catchUp(Replicas replicas, long ticks, int stalled);
+
+    /// Returns whether the replica was restored from a backup and is the only replica of its group.
+    boolean isSoleAndRestored(Replicas replicas);
+
+    /// Starts a recovery, in which an operator has declared the data of all nodes lost except that of the nodes in
+    /// `survivors`.
+    void recover(Set<NodeId> survivors);
+
+    /// Notifies the replica that the recovery with the surviving nodes `survivors` has filled this node.
+    void recovered(Set<NodeId> survivors);
+
+    // Reports for operators.
+
+    /// Returns the replica's log position, condition and leader, which an audit compares with those of other
+    /// replicas.
+    GroupMessage.ReplicaStatus standing();
+
+    /// Returns the decoder that a report uses to read the replica's rows.
+    default RowSummaries.Contents contents(Rows rows) {
+        return RowSummaries.plain(rows);
+    }
+
+    boolean isLeader();
+
+    /// Returns the time of the replica's newest write, committed or not, or 0 if there is none.
+    long newestMillis();
+}

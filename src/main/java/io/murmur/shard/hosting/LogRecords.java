@@ -1,0 +1,54 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.raft.RaftFormat;
+import java.util.function.Consumer;
+
+/// Encodes and decodes a record of the shard's log. One log record is a sequence of records of any number of groups:
+///
+/// | protocol | encoding |
+/// |---|---|
+/// | Raft | the group, then a record of `RaftFormat`, whose first byte is below 128 |
+/// | any other | the group, the [kind][GroupProtocol#kind] (128 or more), a length, then the record |
+///
+/// Raft records have no kind, so logs from releases that had only Raft need no migration.
+final class LogRecords {
+
+    /// Receives the records of the individual groups.
+    @FunctionalInterface
+    interface Receiver {
+
+        /// Reads or skips one record, and returns whether it has read the record. To skip a record, it must read no
+        /// bytes.
+        boolean take(GroupId group, int kind, BytesReader record);
+    }
+
+    private static final int BODY_BYTES = 256;
+
+    private LogRecords() {}
+
+    static void write(GroupId group, int kind, Consumer<BytesWriter> record, BytesWriter out) {
+        out.varint(group.number());
+        if (kind == GroupProtocol.RAFT) {
+            record.accept(out);
+        } else {
+            BytesWriter body = new BytesWriter(BODY_BYTES);
+            record.accept(body);
+            out.u8(kind).bytes(body.toByteArray());
+        }
+    }
+
+    static void read(byte[] bytes, Receiver receiver) {
+        BytesReader in = new BytesReader(bytes);
+        while (!in.isAtEnd()) {
+            GroupId group = GroupId.readFrom(in);
+            if (!in.isAtEnd() && Byte.toUnsignedInt(bytes[bytes.length - in.remaining()]) >= GroupProtocol.KIND_MIN) {
+                var _ = receiver.take(group, in.u8(), new BytesReader(in.bytes()));
+            } else if (!receiver.take(group, GroupProtocol.RAFT, in)) {
+                var _ = RaftFormat.readRecord(in);
+            }
+        }
+    }
+}

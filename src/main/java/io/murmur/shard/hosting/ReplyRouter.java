@@ -1,0 +1,33 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.shard.context.ShardClients;
+import io.murmur.consensus.commit.Coordinator;
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.resp.Reply;
+
+/// Passes each reply of a group to the sender of the request. The sender is a client of this node, unless the request
+/// is a step of a transaction across groups. Used only on the shard's thread.
+///
+/// @param clients receives the replies to the commands of clients
+/// @param transactions receives the replies to the requests of this node's transaction coordinator
+record ReplyRouter(ShardClients clients, ShardClients transactions) implements ShardClients {
+
+    @Override
+    public void answered(long id, Reply reply, Served served) {
+        senderOf(id).answered(id, reply, served);
+    }
+
+    @Override
+    public void gaveUp(long id, boolean mayHaveRun) {
+        senderOf(id).gaveUp(id, mayHaveRun);
+    }
+
+    @Override
+    public boolean isAwaited(long id) {
+        return senderOf(id).isAwaited(id);
+    }
+
+    private ShardClients senderOf(long id) {
+        return Coordinator.isOwnRequest(id) ? transactions : clients;
+    }
+}

@@ -1,0 +1,355 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.shard.context.NodeDisk;
+import io.murmur.shard.context.ShardDisk;
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.rows.RowCache;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.commit.Decisions;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.log.Log;
+import io.murmur.log.LogSettings;
+import io.murmur.machine.Invariant;
+import io.murmur.storage.FreeSpace;
+import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rows.StoredRows;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/// Owns the shard's log and row store. It appends and syncs log records, starts checkpoints, reads rows in the
+/// background, and replaces corrupt files.
+///
+/// The methods must be called on the shard's thread, unless their comments say otherwise.
+public final class ShardFiles {
+
+    /// The part of the shard that runs the replicas whose data is in these files.
+    public interface Owner {
+
+        Collection<GroupHost> hosted();
+
+        /// Reports that the blank checkpoint of a new replica is on disk.
+        void created(GroupId group, StoredRows.State blank);
+
+        /// Reports that a background read has found corrupt rows.
+        void damaged(String damage);
+    }
+
+    private final ShardDisk disk;
+    private final ShardDependencies dependencies;
+    private final ShardThread thread;
+    private final Peers peers;
+    private final Batch batch;
+    private final Protocols protocols;
+    private final Owner owner;
+    private final LogProgress progress;
+    private ShardSettings settings;
+    private Supplier<FreeSpace> room = () -> FreeSpace.ENOUGH;
+
+    /// The open files. The future is incomplete while corrupt files are being replaced.
+    private CompletableFuture<StoredShard> opened;
+
+    private volatile StoredRows stored;
+    private volatile ShardStatistics statistics;
+    private RowCache cache;
+    private Log log;
+    private Decisions decisions;
+    private Checkpointer checkpointer;
+    private Hosting hosting;
+
+    /// Whether replicas may use the files. It is false while files are being opened, and after the replicas were
+    /// stopped because of corrupt rows.
+    private boolean isInUse;
+
+    // The size of the record that is being synced, and the time at which its write began.
+    private long syncingBytes;
+    private long syncingSinceNanos;
+
+    /// Opens the files, and recovers everything that was synced to them.
+    ///
+    /// @throws IOException if the log or the rows cannot be read, or if data is missing from them
+    public ShardFiles(
+            ShardDisk disk,
+            ShardSettings settings,
+            ShardDependencies dependencies,
+            ShardThread thread,
+            Peers peers,
+            Batch batch,
+            Protocols protocols,
+            Owner owner)
+            throws IOException {
+        this.disk = disk;
+        this.settings = settings;
+        this.dependencies = dependencies;
+        this.thread = thread;
+        this.peers = peers;
+        this.batch = batch;
+        this.protocols = protocols;
+        this.owner = owner;
+        StoredShard found = open(settings, peers.replicas(), dependencies.disk());
+        this.opened = CompletableFuture.completedFuture(found);
+        this.progress = new LogProgress(found.rows, found.log);
+        use(found);
+    }
+
+    private StoredShard open(ShardSettings shardSettings, SortedMap<GroupId, Replicas> groups, NodeDisk nodeDisk)
+            throws IOException {
+        return new StoredShard(disk, shardSettings, protocols, dependencies.self(), groups, nodeDisk, new Log.Listener() {
+            @Override
+            public void synced(long number) {
+                noteSynced(number);
+            }
+
+            @Override
+            public void failed(IOException cause) {
+                thread.fail("the log cannot be written: " + cause.getMessage());
+            }
+        });
+    }
+
+    private void use(StoredShard found) {
+        stored = found.rows;
+        log = found.log;
+        decisions = found.decisions;
+        cache = new RowCache(settings.rowCacheBytes());
+        progress.continueIn(stored, log);
+        checkpointer = new Checkpointer(thread, this, batch, owner, dependencies.background());
+        statistics = new ShardStatistics(stored, this::readInBackground, thread::nanos);
+        hosting = new Hosting(thread, this, owner, dependencies.background());
+        isInUse = true;
+    }
+
+    /// Returns the replicas that were found in the files, and drops this object's references to them.
+    SortedMap<GroupId, StoredGroup> takeStoredGroups() {
+        SortedMap<GroupId, StoredGroup> found = opened.join().groups;
+        SortedMap<GroupId, StoredGroup> taken = new TreeMap<>(found);
+        found.clear();
+        return taken;
+    }
+
+    public ShardDisk disk() {
+        return disk;
+    }
+
+    public ShardSettings settings() {
+        return settings;
+    }
+
+    /// Sets the settings for replicas that are created from now on.
+    public void follow(ShardSettings changed) {
+        settings = changed;
+    }
+
+    /// Returns the row store. May be called from any thread.
+    public StoredRows stored() {
+        return stored;
+    }
+
+    public Log log() {
+        return log;
+    }
+
+    public Decisions decisions() {
+        return decisions;
+    }
+
+    RowCache cache() {
+        return cache;
+    }
+
+    Hosting hosting() {
+        return hosting;
+    }
+
+    /// Returns the statistics for operators. May be called from any thread.
+    public ShardStatistics statistics() {
+        return statistics;
+    }
+
+    /// Returns the count of the log records that are on disk. May be called from any thread.
+    public LogProgress progress() {
+        return progress;
+    }
+
+    public boolean isInUse() {
+        return isInUse;
+    }
+
+    /// Returns whether the replicas still use this row store. Background work checks this when it completes, because
+    /// the files may have been closed or replaced in the meantime.
+    public boolean uses(StoredRows rows) {
+        return !thread.isClosed() && isInUse && rows.equals(stored);
+    }
+
+    // Disk space.
+
+    public void watchFreeSpace(Supplier<FreeSpace> freeSpace) {
+        room = freeSpace;
+    }
+
+    public FreeSpace room() {
+        return room.get();
+    }
+
+    /// Returns whether the log has space for a record, and the checkpoints are keeping up with the changes.
+    public boolean canAppend() {
+        return log.hasRoom() && !checkpointer.isFull();
+    }
+
+    /// Returns whether a replica may start a write of its own accord, for example to delete expired keys.
+    boolean mayWrite() {
+        return peers.takesPart() && log.hasRoom() && batch.hasRecordSpace();
+    }
+
+    /// Returns whether the disk has space for a second copy of the rows and for a new log.
+    public boolean hasSpaceForCopy() {
+        LogSettings logSettings = settings.log();
+        return room() == FreeSpace.ENOUGH && logSettings.hasRoomFor().test(stored.fileBytes() + 2 * logSettings.segmentBytes());
+    }
+
+    // Writing.
+
+    /// Appends the record of the batch to the log, and syncs the log.
+    public void append() {
+        if (!isInUse) {
+            return;
+        }
+        try {
+            ByteBuffer record = batch.takeRecord();
+            batch.writing.forEach(host -> host.group().appended());
+            decisions.appended();
+            checkpointer.noteLogged(record.remaining());
+            syncingBytes = record.remaining();
+            syncingSinceNanos = thread.nanos();
+            log.append(record);
+            log.sync();
+        } catch (IOException failed) {
+            thread.fail("the log cannot be written: " + failed.getMessage());
+        }
+    }
+
+    /// Notifies the replicas and the commit decisions that their records are on disk. A sync while the files are
+    /// being opened is ignored here, and [#use] counts its records.
+    private void noteSynced(long number) {
+        if (isInUse) {
+            Invariant.check(number == log.last(), "replicas are notified only when all their records are on disk");
+            dependencies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
+            progress.noteSynced(number);
+            batch.writing.clear().forEach(host -> host.touch().synced());
+            decisions.synced();
+        }
+    }
+
+    /// Records that rows of about this size are going to change without a log record.
+    public void noteChanged(long bytes) {
+        checkpointer.noteChanged(bytes);
+    }
+
+    /// Starts the background writes that are due. Must be called only when all records that the replicas have written
+    /// are in the log.
+    public void writeInBackground() {
+        hosting.write(stored, log.last() + 1);
+        checkpointer.beginIfLarge();
+    }
+
+    public void checkpoint() {
+        checkpointer.begin();
+    }
+
+    // Reading.
+
+    /// Reads from disk on a background thread.
+    ///
+    /// @param then runs on the shard's thread afterwards, even if the read has failed
+    void read(Runnable reading, Runnable then) {
+        StoredRows rows = stored;
+        readInBackground(() -> {
+            try {
+                reading.run();
+            } finally {
+                thread.runLater(() -> {
+                    if (uses(rows)) {
+                        then.run();
+                    }
+                });
+            }
+        });
+    }
+
+    /// Runs a read on a background thread, and reports any corrupt rows that the read finds.
+    public void readInBackground(Runnable reading) {
+        StoredRows rows = stored;
+        dependencies.readers().execute(() -> {
+            try {
+                reading.run();
+            } catch (UncheckedIOException failed) {
+                String damage = RowFiles.damageIn(failed);
+                thread.runLater(() -> {
+                    if (damage == null) {
+                        thread.fail(String.valueOf(failed.getMessage()));
+                    } else if (uses(rows)) {
+                        owner.damaged(damage);
+                    }
+                });
+            }
+        });
+    }
+
+    // Corrupt files.
+
+    /// Stops all further writes to these files.
+    public void stop() {
+        isInUse = false;
+    }
+
+    /// Moves the stopped files aside, and opens empty files. The replicas in the new files are learners.
+    ///
+    /// @param start the start number of this process
+    /// @param then runs when the new files are in use
+    public void replace(long start, Runnable then) {
+        Invariant.check(!isInUse, "the replicas must stop before their files are replaced");
+        ShardSettings shardSettings = settings;
+        SortedMap<GroupId, Replicas> groups = peers.replicas();
+        NodeDisk nodeDisk = new NodeDisk(dependencies.disk().incarnation(), false, true, progress.synced());
+        opened = opened.thenApplyAsync(
+                damaged -> {
+                    try {
+                        damaged.close();
+                        disk.setAside();
+                        StoredShard blank = open(shardSettings, groups, nodeDisk);
+                        var _ = blank.rows.nextStart(start);
+                        return blank;
+                    } catch (IOException failed) {
+                        throw new UncheckedIOException(failed);
+                    }
+                },
+                dependencies.background());
+        var _ = opened.whenComplete((blank, failed) -> thread.runLater(() -> {
+            if (failed == null) {
+                use(blank);
+                then.run();
+            } else {
+                thread.fail("the corrupt files in " + disk.path() + " cannot be replaced: " + failed.getMessage());
+            }
+        }));
+    }
+
+    public void close() throws IOException {
+        try {
+            opened.join().close();
+        } catch (CompletionException failed) {
+            throw new IOException("corrupt files were not replaced", failed);
+        }
+    }
+
+    /// Returns the names of the protocols whose namespaces are in these files, for log messages.
+    public String protocolNames() {
+        return protocols.namesOf(peers.groups());
+    }
+}

@@ -1,0 +1,133 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage.Condition;
+import io.murmur.machine.NodeId;
+import io.murmur.storage.rows.StoredRows;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/// Statistics about the groups on this node, for operators. They are refreshed on the shard's thread, and may be read
+/// from any thread.
+///
+/// The number of keys is not updated with each write. A `SET` does not know whether it replaces a key, and looking
+/// the key up would cost several times as much as writing it. Instead, a background task counts the rows
+/// periodically. It counts all rows if there are few, and otherwise counts a sample and estimates the total.
+public final class ShardStatistics {
+
+    /// The maximum number of rows that are counted for each database, in all groups together. With a sample of this
+    /// size, the error of an estimate is usually below 1 %.
+    private static final int ROWS_MAX = 20_000;
+    private static final int ROWS_MIN = 100;
+    /// The maximum number of bytes that one count reads. It matters if values are large.
+    private static final long BYTES_MAX = 128L << 20;
+    /// The pause between two counts, as a multiple of the duration of the last count.
+    private static final int PAUSE_FACTOR = 500;
+
+    /// The longest pause, so that one slow count, for example after a start, does not leave an outdated number for
+    /// minutes.
+    private static final long PAUSE_NANOS_MAX = 20_000_000_000L;
+
+    private final StoredRows stored;
+    private final Executor readers;
+    private final LongSupplier nanos;
+    private volatile SortedMap<GroupId, Long> keys = Collections.emptySortedMap();
+    private volatile int fetching;
+    private volatile List<GroupId> groupsLedHere = List.of();
+    private volatile Map<GroupId, NodeId> leaders = Map.of();
+    private volatile long newestMillis;
+
+    // The following fields belong to the background task while it counts, and otherwise to the shard's thread.
+    private volatile boolean isCounting;
+    private long countedWrites;
+    private long dueNanos;
+
+    ShardStatistics(StoredRows stored, Executor readers, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.stored = stored;
+        this.readers = readers;
+        this.countedWrites = -1;
+        this.dueNanos = nanos.getAsLong();
+    }
+
+    /// Returns the approximate number of keys in each group that has a replica on this node.
+    public SortedMap<GroupId, Long> keys() {
+        return keys;
+    }
+
+    /// Returns the approximate size of the rows in bytes.
+    public long bytes() {
+        return stored.bytes();
+    }
+
+    /// Returns the number of replicas on this node that lack rows and are fetching them.
+    public int fetching() {
+        return fetching;
+    }
+
+    /// Returns the groups whose replica on this node considers itself the leader.
+    public List<GroupId> groupsLedHere() {
+        return groupsLedHere;
+    }
+
+    /// Returns the leader of each group, if the replica on this node knows one.
+    public Map<GroupId, NodeId> leaders() {
+        return leaders;
+    }
+
+    /// Returns the time of the newest write on this node, committed or not, or 0 if there is none.
+    public long newestMillis() {
+        return newestMillis;
+    }
+
+    public void refresh(Collection<GroupHost> groups) {
+        int lacking = 0;
+        long newest = 0;
+        Map<GroupId, NodeId> known = new TreeMap<>();
+        for (GroupHost host : groups) {
+            HostedGroup replica = host.group();
+            lacking += replica.standing().condition() == Condition.FETCHING ? 1 : 0;
+            newest = Math.max(newest, replica.newestMillis());
+            NodeId leader = replica.standing().leader();
+            if (leader != null) {
+                known.put(host.id(), leader);
+            }
+        }
+        fetching = lacking;
+        leaders = known;
+        groupsLedHere = groups.stream()
+                .filter(host -> host.group().isLeader())
+                .map(GroupHost::id)
+                .toList();
+        newestMillis = newest;
+        if (!isCounting && stored.writes() != countedWrites && nanos.getAsLong() - dueNanos >= 0) {
+            isCounting = true;
+            List<GroupId> ids = groups.stream().map(GroupHost::id).toList();
+            readers.execute(() -> count(ids));
+        }
+    }
+
+    private void count(List<GroupId> ids) {
+        long began = nanos.getAsLong();
+        try {
+            countedWrites = stored.writes();
+            TreeMap<GroupId, Long> counts = new TreeMap<>();
+            for (GroupId id : ids) {
+                Long count = stored.whileOpen(() -> stored.count(
+                        id, Math.max(ROWS_MIN, ROWS_MAX / ids.size()), BYTES_MAX / ids.size()));
+                counts.put(id, count == null ? 0 : count);
+            }
+            keys = counts;
+        } finally {
+            long ended = nanos.getAsLong();
+            dueNanos = ended + Math.min(PAUSE_FACTOR * (ended - began), PAUSE_NANOS_MAX);
+            isCounting = false;
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.murmur.shard.peers;
+
+import io.murmur.shard.context.ShardLinks;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.dialogue.Quorums;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/// Tracks the state of this node's disk and of the other nodes' disks. Used only on the shard's thread.
+///
+/// A node whose disk is not fine announces its state repeatedly in a one-byte frame. Frames with messages are always
+/// longer. The other nodes can then elect a new leader at once, and can tell their clients why a write is rejected.
+/// No guarantee depends on these frames.
+public final class DiskStates {
+
+    /// The state of a node's disk.
+    public enum State {
+        FINE('f'),
+        /// Only the reserve is left. The node's replicas take part, but accept only writes that remove data.
+        NEARLY_FULL('n'),
+        /// The node's replicas are paused until there is free space.
+        FULL('u'),
+        /// The node's replicas have stopped because of corrupt rows.
+        DAMAGED('d');
+
+        private final byte code;
+
+        State(char code) {
+            this.code = (byte) code;
+        }
+
+        public boolean takesPart() {
+            return this == FINE || this == NEARLY_FULL;
+        }
+    }
+
+    /// How long an announcement is valid. A node that stops announcing counts as fine, because it may have been
+    /// restarted.
+    private static final int VALID_MILLIS = 1_000;
+
+    private record Announcement(State state, long untilNanos) {}
+
+    private final NodeId self;
+    private final ShardLinks links;
+    private final Supplier<Set<NodeId>> nodes;
+    private final Map<NodeId, Announcement> announcements = new TreeMap<>();
+    private State own = State.FINE;
+
+    public DiskStates(NodeId self, Supplier<Set<NodeId>> nodes, ShardLinks links) {
+        this.self = self;
+        this.links = links;
+        this.nodes = nodes;
+    }
+
+    /// Records the state of this node's disk, and announces it to the other nodes if it is not fine or has just
+    /// become fine. Must be called several times a second.
+    public void announce(State state, Now now) {
+        if (state != State.FINE || own != State.FINE) {
+            nodes.get().stream()
+                    .filter(node -> !node.equals(self) && links.isReachable(node))
+                    .forEach(node -> links.send(node, new byte[] {state.code}));
+        }
+        own = state;
+        announcements.values().removeIf(one -> now.hasReached(one.untilNanos()));
+    }
+
+    /// Handles the one-byte frame that another node has sent.
+    public void receive(NodeId from, byte code, Now now) {
+        for (State state : State.values()) {
+            if (state.code == code) {
+                announcements.put(from, new Announcement(state, now.nanosAfterMillis(VALID_MILLIS)));
+            }
+        }
+    }
+
+    public State of(NodeId node) {
+        if (node.equals(self)) {
+            return own;
+        }
+        Announcement last = announcements.get(node);
+        return last == null ? State.FINE : last.state();
+    }
+
+    /// Returns whether a majority of the replicas is reachable, but too few of them have disk space for a write.
+    ///
+    /// @param usesReserve whether the write may use the reserve
+    public boolean lacksDiskSpace(List<NodeId> members, boolean usesReserve) {
+        if (own == State.FINE && announcements.isEmpty()) {
+            return false;
+        }
+        List<State> reached = members.stream()
+                .filter(links::isReachable)
+                .map(this::of)
+                .filter(state -> state != State.DAMAGED)
+                .toList();
+        int majority = Quorums.majorityOf(members.size());
+        long withSpace = reached.stream()
+                .filter(state -> usesReserve ? state.takesPart() : state == State.FINE)
+                .count();
+        return reached.size() >= majority && withSpace < majority;
+    }
+}

@@ -1,0 +1,27 @@
+package io.murmur.consensus.group.message;
+
+import io.murmur.consensus.group.state.Caller;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.NodeId;
+import io.murmur.resp.Reply;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/// Bytes that `src/docs/formats.md` describes. Nodes of different releases must agree on them.
+final class GroupFormatTest {
+
+    @Test
+    void keepsBinaryFormatOfProposerReply() {
+        var name = new GroupMessage.AttemptId(new Caller(new NodeId(0xAB), 2), 3, 1);
+        var decided = new GroupMessage.Decided(name, Reply.number(7), 100, 4, 5, 6, 70);
+        BytesWriter out = new BytesWriter(32);
+        GroupFormat.write(decided, out);
+        assertEquals(
+                "15" + "00000000000000ab020301" + "010000000000000007" + "6404050646",
+                HexFormat.of().formatHex(out.toByteArray()));
+        assertEquals(decided, GroupFormat.read(new BytesReader(out.toByteArray())));
+    }
+}

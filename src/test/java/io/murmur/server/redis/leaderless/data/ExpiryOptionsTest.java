@@ -1,0 +1,97 @@
+package io.murmur.server.redis.leaderless.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.resp.Request;
+import io.murmur.server.redis.cluster.ClusterSnapshot;
+import io.murmur.server.redis.cluster.ClusterView;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/// Tests expiry times when two clocks are 90 s apart and either may be right.
+class ExpiryOptionsTest {
+
+    private static final long EARLIER = 1_700_000_000_000L;
+    private static final long LATER = EARLIER + 90_000;
+
+    private final ExpiryOptions expiryOptions = new ExpiryOptions(new ClusterView() {
+        @Override
+        public ClusterSnapshot current() {
+            throw new AssertionError("only the time is asked for");
+        }
+
+        @Override
+        public void whenChanged(Consumer<ClusterSnapshot> listener) {
+            throw new AssertionError("only the time is asked for");
+        }
+
+        @Override
+        public boolean takesLargeValues() {
+            throw new AssertionError("only the time is asked for");
+        }
+
+        @Override
+        public boolean hasSequencedOnce() {
+            return true;
+        }
+
+        @Override
+        public boolean hasFenceBackups() {
+            return true;
+        }
+
+        @Override
+        public boolean hasExpiringElements() {
+            return true;
+        }
+
+        @Override
+        public boolean hasLocks() {
+            return true;
+        }
+
+        @Override
+        public boolean hasDatabases() {
+            throw new AssertionError("only the time is asked for");
+        }
+
+        @Override
+        public long wallMillis() {
+            return EARLIER;
+        }
+
+        @Override
+        public long latestMillis() {
+            return LATER;
+        }
+    });
+
+    private long at(String number, ExpiryOptions.Unit unit) {
+        return expiryOptions.parse(Request.of("EXPIRE", "k", number), 2, unit);
+    }
+
+    @Test
+    void countsLifetimesFromLaterClock() {
+        assertEquals(LATER + 60_000, at("60", ExpiryOptions.Unit.EX));
+        assertEquals(LATER + 60, at("60", ExpiryOptions.Unit.PX));
+        assertEquals(60_000, expiryOptions.millisUntil(at("60", ExpiryOptions.Unit.EX)), "what TTL answers");
+        assertEquals(
+                0, expiryOptions.millisUntil(EARLIER + 1), "shown by the earlier clock, and over by the later one");
+    }
+
+    @Test
+    void keepsAbsoluteTimesOfClients() {
+        assertEquals(1_700_000_060_000L, at("1700000060", ExpiryOptions.Unit.EXAT));
+        assertFalse(expiryOptions.isPast(EARLIER + 1, ExpiryOptions.Unit.PXAT));
+        assertTrue(expiryOptions.isPast(EARLIER, ExpiryOptions.Unit.PXAT));
+    }
+
+    @Test
+    void expiresAtOnceWithoutPositiveLifetime() {
+        assertTrue(expiryOptions.isPast(at("0", ExpiryOptions.Unit.EX), ExpiryOptions.Unit.EX));
+        assertTrue(expiryOptions.isPast(at("-5", ExpiryOptions.Unit.PX), ExpiryOptions.Unit.PX));
+        assertFalse(expiryOptions.isPast(at("1", ExpiryOptions.Unit.PX), ExpiryOptions.Unit.PX));
+    }
+}

@@ -1,5 +1,0 @@
-/// Tests of `server.redis.sortedset`.
-@NullMarked
-package io.murmur.server.redis.sortedset;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,253 @@
+package io.murmur.shard.health;
+
+import io.murmur.shard.CorruptRows;
+import io.murmur.shard.ShardWorkload;
+import io.murmur.shard.ThreeShards;
+import io.murmur.shard.context.ShardClients;
+import io.murmur.shard.peers.DiskStates;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.engine.Sequenced;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.storage.Directories;
+import io.murmur.storage.FreeSpace;
+import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rows.RowScrub;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Tests three nodes whose disks fill up or return corrupt data.
+@Execution(ExecutionMode.CONCURRENT)
+final class DiskWatchTest {
+
+    private static final int STEPS = 100;
+
+    @AutoClose
+    private final ThreeShards shards;
+
+    DiskWatchTest(@TempDir Path folder) {
+        shards = new ThreeShards(folder);
+        ShardWorkload.run(shards, 0, 0, STEPS);
+    }
+
+    @AfterEach
+    void nothingFailed() {
+        assertEquals(List.of(), shards.failures);
+    }
+
+    private void awaitState(int of, DiskStates.State state) {
+        for (int place = 0; place < 3; place++) {
+            shards.await(place, shard -> shard.peers.disks.of(shards.nodeAt(of)) == state);
+        }
+    }
+
+    /// Checks that the first node has all rows and forms a majority with one other node.
+    private void assertFirstIsWhole(int steps) {
+        List<ComparedReplicas> found;
+        do {
+            found = shards.compare(1, true, 0, 1, 2, 3);
+        } while (found.stream().anyMatch(one -> one.stateOf(shards.nodeAt(0)) != ComparedReplicas.State.COMPARED));
+        found.forEach(one -> assertEquals(List.of(), one.differing()));
+        shards.kill(1);
+        ShardWorkload.assertHolds(shards, 0, steps);
+    }
+
+    @Test
+    void startedShardReportsFullDiskUntilSpaceIsFreed() {
+        shards.setRoom(0, FreeSpace.NONE);
+        shards.watchDisk(0);
+        shards.await(0, shard -> "waits for free disk space".equals(shard.startObstacle()));
+        shards.setRoom(0, FreeSpace.RESERVE);
+        shards.await(0, shard -> shard.startObstacle() == null);
+        shards.setRoom(0, FreeSpace.NONE);
+        awaitState(0, DiskStates.State.FULL);
+        shards.await(0, shard -> shard.startObstacle() == null);
+    }
+
+    @Test
+    void leaderWithFullDiskLetsOthersLeadAndReturns() {
+        shards.watchDisk(0);
+        shards.setRoom(0, FreeSpace.NONE);
+        ShardWorkload.run(shards, 1, STEPS, 2 * STEPS);
+        awaitState(0, DiskStates.State.FULL);
+        ShardWorkload.run(shards, 0, 2 * STEPS, 3 * STEPS);
+        shards.setRoom(0, FreeSpace.ENOUGH);
+        awaitState(0, DiskStates.State.FINE);
+        assertFirstIsWhole(3 * STEPS);
+    }
+
+    @Test
+    void logReusesSegmentsWhenDiskIsFull() {
+        shards.setRoomForSegments(0, false);
+        // Small records fill the log long before the rows are worth a flush.
+        for (int i = 1; i <= 1_200; i++) {
+            assertEquals(
+                    new Reply.Int(i), shards.ask(0, 0, 1, "INCR", "small").join());
+        }
+        awaitState(0, DiskStates.State.FINE);
+        shards.setRoomForSegments(0, true);
+        assertFirstIsWhole(STEPS);
+    }
+
+    @Test
+    void refusesOnlyWritesWhileMostDisksAreDownToTheirReserve() {
+        shards.watchDisk(2);
+        for (int place = 0; place < 2; place++) {
+            shards.watchDisk(place);
+            shards.setRoom(place, FreeSpace.RESERVE);
+            awaitState(place, DiskStates.State.NEARLY_FULL);
+        }
+        for (int place = 0; place < 3; place++) {
+            Reply refusal = shards.ask(place, 0, 1, "INCR", "count").join();
+            assertEquals(
+                    "DISKFULL", assertInstanceOf(Reply.Failure.class, refusal).code());
+            assertEquals(
+                    Reply.bulk("25"), shards.ask(place, 0, 1, "GET", "count").join());
+        }
+        Request read = Request.of("GET", "count");
+        Request remembered = Sequenced.of(new byte[] {1}, 1, 0, List.of(read)).wrap(read);
+        assertEquals(
+                ShardClients.DISK_FULL,
+                shards.ask(0, 0, 1, false, List.of(), remembered).join());
+        shards.setRoom(1, FreeSpace.ENOUGH);
+        awaitState(1, DiskStates.State.FINE);
+        ShardWorkload.assertHolds(shards, 0, STEPS);
+    }
+
+    @Test
+    void deletesWhileAllDisksAreDownToTheirReserveButNotBelow() {
+        for (int place = 0; place < 3; place++) {
+            shards.watchDisk(place);
+            shards.setRoom(place, FreeSpace.RESERVE);
+            awaitState(place, DiskStates.State.NEARLY_FULL);
+        }
+        assertEquals(new Reply.Int(1), shards.ask(0, 0, 1, "del", "count").join());
+        for (int place = 0; place < 2; place++) {
+            shards.setRoom(place, FreeSpace.NONE);
+            awaitState(place, DiskStates.State.FULL);
+        }
+        assertEquals(ShardClients.DISK_FULL, shards.ask(2, 1, 1, "DEL", "count").join());
+    }
+
+    /// Restarts a node, so that it has no row in memory, and changes a byte of a value in its files.
+    private void corrupt(int place) throws IOException {
+        shards.await(
+                place,
+                shard -> shard.statistics().keys().values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum()
+                        >= STEPS);
+        shards.kill(place);
+        CorruptRows.change(shards.folderOf(place), ShardWorkload.valueOf(40));
+        shards.start(place);
+    }
+
+    private Path aside(int place) {
+        return RowFiles.asideOf(shards.folderOf(place));
+    }
+
+    private void awaitObstacle(int place, String words) {
+        shards.await(
+                place,
+                shard -> shard.disk.isDamaged()
+                        && Objects.requireNonNull(shard.disk.repair())
+                                .lastObstacle()
+                                .contains(words));
+    }
+
+    private void awaitReplaced() {
+        shards.await(0, shard -> Files.exists(aside(0)) && !shard.disk.isDamaged());
+    }
+
+    @Test
+    void scrubFindsUnreadDamageAndNodeRefetchesRows() throws IOException {
+        RowScrub scrub = shards.watchDisk(0);
+        shards.await(0, _ -> scrub.rows() > 3 * STEPS);
+        assertEquals(0, scrub.flaws());
+        // Corrupt the tables repeatedly, because a running compaction may replace the files.
+        shards.await(0, _ -> {
+            if (scrub.flaws() == 0) {
+                assertDoesNotThrow(() -> CorruptRows.changeEveryTable(shards.folderOf(0)));
+            }
+            return scrub.flaws() > 0;
+        });
+        awaitReplaced();
+        assertEquals(1, scrub.flaws());
+        ShardWorkload.run(shards, 0, STEPS, 2 * STEPS);
+        assertFirstIsWhole(2 * STEPS);
+        long before = scrub.rows();
+        shards.await(0, _ -> scrub.rows() > before);
+    }
+
+    @Test
+    void othersAnswerForCorruptRowAndEarlierDamageIsKept() throws IOException {
+        Files.createDirectory(aside(0));
+        corrupt(0);
+        ShardWorkload.assertHolds(shards, 0, STEPS);
+        awaitState(0, DiskStates.State.DAMAGED);
+        awaitObstacle(0, "left from earlier damage");
+        Files.delete(aside(0));
+        awaitReplaced();
+        assertFirstIsWhole(STEPS);
+    }
+
+    @Test
+    void keepsItsFilesWhileAnotherReplicaIsDown() throws IOException {
+        shards.kill(2);
+        corrupt(0);
+        shards.watchDisk(0);
+        awaitObstacle(0, "Start or reconnect their nodes");
+        assertFalse(Files.exists(aside(0)));
+        shards.start(2);
+        awaitReplaced();
+        assertFirstIsWhole(STEPS);
+    }
+
+    @Test
+    void twoDamagedNodesKeepTheirFiles() throws IOException {
+        shards.kill(2);
+        corrupt(0);
+        corrupt(1);
+        shards.start(2);
+        shards.watchDisk(0);
+        awaitObstacle(0, "known to be intact");
+        awaitObstacle(1, "known to be intact");
+        assertFalse(Files.exists(aside(0)) || Files.exists(aside(1)));
+    }
+
+    /// The other nodes remember replies to the commands of the node's earlier process, which used the same numbers.
+    @Test
+    void servesItsOwnClientsAfterItsDiskWasLost() throws IOException {
+        shards.kill(0);
+        shards.loseDisk(0);
+        shards.isWhole = false;
+        shards.start(0);
+        ShardWorkload.run(shards, 0, STEPS, STEPS + 8);
+    }
+
+    @Test
+    void refusesLogWithoutRows() throws IOException {
+        shards.kill(0);
+        Directories.delete(shards.folderOf(0).resolve(RowFiles.ROWS));
+        String refusal =
+                assertThrows(CompletionException.class, () -> shards.start(0)).toString();
+        assertTrue(refusal.contains("are missing, although their log exists"), refusal);
+    }
+}

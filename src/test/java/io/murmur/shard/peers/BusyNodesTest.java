@@ -1,0 +1,60 @@
+package io.murmur.shard.peers;
+
+import io.murmur.shard.context.ShardLinks;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class BusyNodesTest implements ShardLinks {
+
+    private static final NodeId LEADER = new NodeId(1);
+    private static final NodeId CALLER = new NodeId(2);
+
+    private final BusyNodes leader = new BusyNodes(LEADER, () -> Set.of(LEADER, CALLER), this, new Now(0, 0));
+    private final BusyNodes caller = new BusyNodes(CALLER, () -> Set.of(LEADER, CALLER), this, new Now(0, 0));
+    private long millis;
+
+    private void pass(int times, long each) {
+        for (int i = 0; i < times; i++) {
+            millis += each;
+            caller.noteTime(new Now(millis * 1_000_000, millis));
+        }
+    }
+
+    @Test
+    void nodeIsBusyWhileItReportsLateBatches() {
+        leader.tick();
+        assertFalse(caller.isDelayed(LEADER));
+        leader.noteLateBatch();
+        leader.tick();
+        pass(9, 100);
+        assertTrue(leader.isDelayed(LEADER));
+        assertTrue(caller.isDelayed(LEADER));
+        assertFalse(caller.isDelayed(CALLER));
+        leader.tick();
+        pass(1, 100);
+        assertFalse(caller.isDelayed(LEADER));
+    }
+
+    @Test
+    void ownStallBrieflyExtendsTimeoutsForOthers() {
+        pass(1, 10_000);
+        assertTrue(caller.isDelayed(LEADER));
+        pass(5, 100);
+        assertFalse(caller.isDelayed(LEADER));
+    }
+
+    @Override
+    public void send(NodeId to, byte[] frame) {
+        caller.receive(LEADER, frame[0]);
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return true;
+    }
+}

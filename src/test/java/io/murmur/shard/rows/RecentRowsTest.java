@@ -1,0 +1,170 @@
+package io.murmur.shard.rows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.murmur.consensus.group.state.Checkpoint;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import io.murmur.storage.rows.RocksRows;
+import io.murmur.storage.rows.StoredRows;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RecentRowsTest {
+
+    private static final Key KEY = Key.of("k");
+    private static final GroupId GROUP = new GroupId(3);
+
+    @AutoClose
+    private final StoredRows stored;
+
+    private final RecentRows rows;
+
+    RecentRowsTest(@TempDir Path folder) throws IOException {
+        stored = new RocksRows(folder, 1 << 20, 1 << 20);
+        rows = new RecentRows(GROUP, stored, new RowCache(1 << 16));
+    }
+
+    @BeforeEach
+    void storeSome() throws IOException {
+        rows.put(KEY, ending(100, 1));
+        settle();
+    }
+
+    private static Row ending(long millis, long index) {
+        return new Row(Item.text(new byte[] {1}).until(millis), index);
+    }
+
+    private void settle() throws IOException {
+        stored.write(
+                List.of(new StoredRows.Changes(GROUP, rows.beginCheckpoint(), Checkpoint.nothing(true)::writeTo)), 1);
+        rows.endCheckpoint();
+    }
+
+    @Test
+    void showsNoCachedRowThatHasChangedSince() throws IOException {
+        assertEquals(ending(100, 1), rows.findInMemory(KEY));
+        rows.put(KEY, ending(500, 2));
+        settle();
+        assertEquals(ending(500, 2), rows.findInMemory(KEY));
+        rows.remove(KEY);
+        settle();
+        assertNull(rows.findInMemory(KEY));
+    }
+
+    @Test
+    void cachesNewRowOnlyOnRequest() {
+        RowCache cache = new RowCache(1 << 16);
+        RecentRows caching = new RecentRows(GROUP, stored, cache);
+        Key other = Key.of("other");
+
+        caching.put(KEY, ending(500, 2));
+        caching.putAndCache(other, ending(50, 3));
+
+        assertNull(cache.find(GROUP, KEY));
+        assertEquals(ending(50, 3), cache.find(GROUP, other));
+        assertEquals(List.of(other), caching.expiredBy(50, 10));
+    }
+
+    @Test
+    void findsExpiredKeys() {
+        assertEquals(List.of(), rows.expiredBy(99, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+    }
+
+    @Test
+    void forgetsExpiryOfReplacedRow() throws IOException {
+        rows.put(KEY, ending(500, 2));
+        assertEquals(List.of(), rows.expiredBy(100, 10));
+        settle();
+        assertEquals(List.of(), rows.expiredBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(500, 10));
+    }
+
+    /// A follower asks for one key, and under load it nearly always has one among its recent rows.
+    @Test
+    void removesOldExpiryTimesWhileRecentRowsAreDue() throws IOException {
+        rows.remove(KEY);
+        settle();
+        rows.put(Key.of("recent"), ending(150, 2));
+        assertEquals(List.of(Key.of("recent")), rows.expiredBy(200, 1));
+        assertEquals(
+                List.of(),
+                stored.expiredBy(GROUP, StoredRows.ExpiryMark.at(0), 200, 10, (_, _) -> StoredRows.ExpiryStatus.DUE)
+                        .keys());
+    }
+
+    @Test
+    void keepsExpiryOfKeyThatReturnsDuringAMassExpiry() throws IOException {
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+        rows.remove(KEY);
+        rows.put(KEY, ending(100, 2));
+        settle();
+
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+        rows.remove(KEY);
+        settle();
+        assertEquals(List.of(), rows.expiredBy(100, 10));
+        assertEquals(Item.NEVER, rows.nextExpiryMillis());
+    }
+
+    @Test
+    void keepsExpiryThatIsWrittenAgain() throws IOException {
+        rows.put(KEY, ending(100, 2));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+        settle();
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+    }
+
+    /// Beyond a limit the number of rows is an estimate.
+    @Test
+    void countsRows() throws IOException {
+        IntStream.range(0, 20_000).forEach(i -> rows.put(Key.of("key" + i), ending(Item.NEVER, 1)));
+        settle();
+        assertEquals(20_001, stored.count(GROUP, 30_000, Long.MAX_VALUE));
+        assertEquals(20_001.0, (double) stored.count(GROUP, 5_000, Long.MAX_VALUE), 1_000);
+        assertEquals(0, stored.count(new GroupId(GROUP.number() + 1), 5_000, Long.MAX_VALUE));
+        // A row has more than one byte, so this reads about 1,000.
+        assertEquals(20_001.0, (double) stored.count(GROUP, 30_000, 12_000), 4_000);
+    }
+
+    @Test
+    void pageThatCouldNotBeReadIsNotEmpty() {
+        RecentRows.BackgroundRead failed = rows.read(new WantedRows(null, 5));
+        rows.loaded(failed);
+        assertEquals(rows.after(new WantedRows(null, 5)), rows.afterInMemory(new WantedRows(null, 5)));
+        assertEquals(1, rows.afterInMemory(new WantedRows(null, 5)).size());
+    }
+
+    /// Each page begins after a key, and only the last page is empty.
+    @Test
+    void listsChangesOverStoredRows() throws IOException {
+        List<Key> keys =
+                IntStream.range(0, 20).mapToObj(i -> Key.of("key" + i)).sorted().toList();
+        keys.forEach(key -> rows.put(key, ending(Item.NEVER, 1)));
+        rows.remove(KEY);
+        settle();
+        assertNull(rows.find(KEY));
+        // Delete a whole page of stored rows.
+        keys.subList(0, 10).forEach(rows::remove);
+        List<Key> listed = new ArrayList<>();
+        List<KeyedRow> page = rows.after(new WantedRows(null, 5));
+        while (!page.isEmpty()) {
+            page.forEach(one -> listed.add(one.key()));
+            page = rows.after(new WantedRows(listed.getLast(), 5));
+        }
+        assertEquals(keys.subList(10, 20), listed);
+    }
+}
