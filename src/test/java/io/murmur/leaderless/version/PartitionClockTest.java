@@ -145,7 +145,7 @@ class PartitionClockTest {
         String b = "8000000000000000 0000000000000001";
         assertRefused("not in order", "02" + b + "010100" + a + "010100");
         assertRefused("not in order", "02" + a + "010100" + a + "010200");
-        assertRefused("no dot", "01" + a + "00");
+        assertRefused("without any counters", "01" + a + "00");
         assertRefused("at most 65536", "818004");
     }
 

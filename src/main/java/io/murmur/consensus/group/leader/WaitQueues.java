@@ -177,7 +177,6 @@ public final class WaitQueues {
     }
 
     private void wake(Key key, Supplier<Workspace> dryRuns, Now now, BiConsumer<NodeId, Message> sender) {
-
         TreeSet<Waiting> queue = queues.get(key);
         if (queue == null) {
             return;
@@ -188,7 +187,7 @@ public final class WaitQueues {
     }
 
     /// Executes the commands of a key's queue as a dry run, and returns the clients whose commands do not block.
-    private List<Waiting> dryRun(Key key, TreeSet<Waiting> queue, Supplier<Workspace> dryRuns) {
+    private List<Waiting> dryRun(Key key, Set<Waiting> queue, Supplier<Workspace> dryRuns) {
         List<Waiting> served = new ArrayList<>();
         try {
             for (Waiting waiting : queue) {
