@@ -28,28 +28,34 @@ import picocli.CommandLine.Option;
         })
 public final class AbsenceTest implements Callable<Integer> {
 
-    @Option(names = "--keys", description = "Number of new keys to write while the node is down (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--keys",
+            description = "Number of new keys to write while the node is down (default: ${DEFAULT-VALUE}).")
     private long keys = 1_000_000;
 
     @Option(
             names = "--protocol",
-            description =
-                    "Protocol of the namespace: active or raft (default: ${DEFAULT-VALUE}). With raft, "
-                            + "one other node stays up at the end, because a single node cannot serve.")
+            description = "Protocol of the namespace: active or raft (default: ${DEFAULT-VALUE}). With raft, "
+                    + "one other node stays up at the end, because a single node cannot serve.")
     private String protocol = "active";
 
-    @Option(names = "--old-keys", description = "Number of keys to write before the kill (default: -1, which means a tenth of "
-            + "--keys).")
+    @Option(
+            names = "--old-keys",
+            description = "Number of keys to write before the kill (default: -1, which means a tenth of " + "--keys).")
     private long oldKeys = -1;
 
     @Option(names = "--value-bytes", description = "Size of each value in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes = 100;
 
-    @Option(names = "--connections", description = "Number of connections for the bulk writes and the final reads "
-            + "(default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--connections",
+            description =
+                    "Number of connections for the bulk writes and the final reads " + "(default: ${DEFAULT-VALUE}).")
     private int connections = 50;
 
-    @Option(names = "--window", description = "Number of requests in flight on each connection (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--window",
+            description = "Number of requests in flight on each connection (default: ${DEFAULT-VALUE}).")
     private int window = 16;
 
     @Option(names = "--rate", description = "Light load in requests per second (default: ${DEFAULT-VALUE}).")
@@ -58,8 +64,10 @@ public final class AbsenceTest implements Callable<Integer> {
     @Option(names = "--light-keys", description = "Number of keys of the light load (default: ${DEFAULT-VALUE}).")
     private long lightKeys = 5_000;
 
-    @Option(names = "--steady", description = "Seconds of only light load, at the beginning and at the end "
-            + "(default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--steady",
+            description =
+                    "Seconds of only light load, at the beginning and at the end " + "(default: ${DEFAULT-VALUE}).")
     private double steadySeconds = 15;
 
     @Option(
@@ -68,7 +76,9 @@ public final class AbsenceTest implements Callable<Integer> {
                     + "(default: ${DEFAULT-VALUE}).")
     private double graceSeconds = 3;
 
-    @Option(names = "--limit", description = "Time limit in seconds for each step of the catch-up (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--limit",
+            description = "Time limit in seconds for each step of the catch-up (default: ${DEFAULT-VALUE}).")
     private double limitSeconds = 900;
 
     @Option(names = "--rss", description = "Memory limit for each node, in MiB (default: ${DEFAULT-VALUE}).")

@@ -61,8 +61,8 @@ final class AuditFindingsTest {
 
     @Test
     void reportsReplicasThatNeverAgree() {
-        Durations never =
-                new Durations(2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.empty(), OptionalDouble.of(6));
+        Durations never = new Durations(
+                2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.empty(), OptionalDouble.of(6));
         Findings findings = findings(never, 512);
         assertEquals(List.of("replicas did not agree again within 60000 ms"), findings.faults());
         assertFalse(findings.allKept());
@@ -70,8 +70,8 @@ final class AuditFindingsTest {
 
     @Test
     void reportsDeletedKeysThatAreNotPurged() {
-        Durations stays =
-                new Durations(2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.of(5), OptionalDouble.empty());
+        Durations stays = new Durations(
+                2, OptionalDouble.of(3), OptionalDouble.of(4), OptionalDouble.of(5), OptionalDouble.empty());
         assertFalse(findings(stays, 512).allKept());
     }
 

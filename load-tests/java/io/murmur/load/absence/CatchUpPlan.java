@@ -28,8 +28,7 @@ record CatchUpPlan(
     CatchUpPlan {
         if (connections < 1 || window < 1 || perSecond <= 0 || lightKeys < 1) {
             throw new IllegalArgumentException(
-                    "--connections, --window and --light-keys must be at least 1, and --rate must be "
-                            + "positive");
+                    "--connections, --window and --light-keys must be at least 1, and --rate must be " + "positive");
         }
     }
 }

@@ -119,8 +119,9 @@ final class KeyCheck {
     /// Reads the keys once, and returns those that got no reply.
     private List<Long> readOnce(PipelinedConnection wire, List<Long> keys) {
         List<List<String>> commands = keys.stream()
-                .map(key ->
-                        usesRaft ? List.of("GET", WriteSchedule.name(key)) : List.of("KV.GET", WriteSchedule.name(key), "R", "1", "WEAK"))
+                .map(key -> usesRaft
+                        ? List.of("GET", WriteSchedule.name(key))
+                        : List.of("KV.GET", WriteSchedule.name(key), "R", "1", "WEAK"))
                 .toList();
         Function<@Nullable String, String> shown =
                 usesRaft ? value -> "values\n" + (value == null ? "" : value + "\n") + "context" : String::valueOf;
@@ -154,7 +155,8 @@ final class KeyCheck {
         Set<String> written = generations.stream()
                 .map(generation -> story.value(key, generation))
                 .collect(Collectors.toSet());
-        boolean isLastShown = last == WriteSchedule.DELETED ? values.isEmpty() : values.contains(story.value(key, last));
+        boolean isLastShown =
+                last == WriteSchedule.DELETED ? values.isEmpty() : values.contains(story.value(key, last));
         if (!written.containsAll(values)) {
             return Verdict.INVENTED;
         }

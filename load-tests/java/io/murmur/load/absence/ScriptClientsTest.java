@@ -131,7 +131,8 @@ final class ScriptClientsTest {
         Set<String> both = Set.of(STORY.value(0, WriteSchedule.FIRST), STORY.value(0, WriteSchedule.SECOND));
         assertEquals(Verdict.STALE, new KeyCheck(STORY, Set.of()).judge(0, both));
         assertEquals(Verdict.EXPLAINED, new KeyCheck(STORY, Set.of(0L)).judge(0, both));
-        assertEquals(Verdict.CAME_BACK, new KeyCheck(STORY, Set.of()).judge(1, Set.of(STORY.value(1, WriteSchedule.FIRST))));
+        assertEquals(
+                Verdict.CAME_BACK, new KeyCheck(STORY, Set.of()).judge(1, Set.of(STORY.value(1, WriteSchedule.FIRST))));
     }
 
     @Test

@@ -41,7 +41,8 @@ record WriteSchedule(long oldKeys, long newKeys, int valueBytes) {
 
     WriteSchedule {
         if (oldKeys < 0 || newKeys < 1 || valueBytes < PREFIX.length() + 24) {
-            throw new IllegalArgumentException("at least one new key is required, and values must have at least 29 bytes");
+            throw new IllegalArgumentException(
+                    "at least one new key is required, and values must have at least 29 bytes");
         }
     }
 

@@ -32,7 +32,8 @@ final class WriteScheduleTest {
             windows(STORY.during(writer, WRITERS)).forEach(window -> apply(window, state));
         }
         assertEquals(STORY.keys(), state.size());
-        state.forEach((key, generation) -> assertEquals(STORY.lastGeneration(key), generation, WriteSchedule.name(key)));
+        state.forEach(
+                (key, generation) -> assertEquals(STORY.lastGeneration(key), generation, WriteSchedule.name(key)));
     }
 
     @Test
@@ -62,7 +63,8 @@ final class WriteScheduleTest {
     void valuesDifferByKeyAndGeneration() {
         String first = STORY.value(17, WriteSchedule.FIRST);
         assertEquals(100, first.length());
-        assertFalse(first.equals(STORY.value(17, WriteSchedule.SECOND)) || first.equals(STORY.value(18, WriteSchedule.FIRST)));
+        assertFalse(first.equals(STORY.value(17, WriteSchedule.SECOND))
+                || first.equals(STORY.value(18, WriteSchedule.FIRST)));
         assertEquals(List.of("DEL", "away:17"), STORY.command(new Write(17, WriteSchedule.DELETED)));
         assertEquals(List.of("SET", "away:17", first), STORY.command(new Write(17, WriteSchedule.FIRST)));
     }

@@ -77,7 +77,10 @@ final class BackgroundDrill {
         if (cluster.kind().isBehind()) {
             cluster.stopLast();
         }
-        fill(cluster.allButLast(), missed, plan.loadUsesMissedKeys() ? 0 : plan.space().keys());
+        fill(
+                cluster.allButLast(),
+                missed,
+                plan.loadUsesMissedKeys() ? 0 : plan.space().keys());
         if (cluster.kind().isBehind()) {
             cluster.resumeLast();
         }

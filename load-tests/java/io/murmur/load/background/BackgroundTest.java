@@ -32,7 +32,9 @@ public final class BackgroundTest implements Callable<Integer> {
     @Option(names = "--keys", description = "Number of keys of the load (default: ${DEFAULT-VALUE}).")
     private long keys = 50_000;
 
-    @Option(names = "--missed", description = "Number of keys to write while a node is paused (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--missed",
+            description = "Number of keys to write while a node is paused (default: ${DEFAULT-VALUE}).")
     private long missedKeys = 200_000;
 
     @Option(

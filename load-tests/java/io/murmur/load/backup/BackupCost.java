@@ -1,9 +1,9 @@
 package io.murmur.load.backup;
 
 import io.murmur.load.bench.Machine;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.AdminClient;
 import io.murmur.load.raft.Leader;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;

@@ -75,10 +75,15 @@ public final class Compare implements Callable<Integer> {
                     + "host:port addresses.")
     private List<String> attach = List.of();
 
-    @Option(names = "--pids", split = ",", description = "Process ids of the attached servers, for measuring their CPU time.")
+    @Option(
+            names = "--pids",
+            split = ",",
+            description = "Process ids of the attached servers, for measuring their CPU time.")
     private List<Long> pids = List.of();
 
-    @Option(names = "--rounds", description = "Number of measured rounds, of which the median is reported (default: 3, quick: 2).")
+    @Option(
+            names = "--rounds",
+            description = "Number of measured rounds, of which the median is reported (default: 3, quick: 2).")
     private @Nullable Integer rounds;
 
     @Option(names = "--seconds", description = "Recorded seconds of a round (default: 10, quick: 1.5).")
@@ -101,8 +106,8 @@ public final class Compare implements Callable<Integer> {
 
     @Option(
             names = "--loose",
-            description = "Also measures reads from a single server: R = 1 in Murmur, and serializable reads in"
-                    + " etcd.")
+            description =
+                    "Also measures reads from a single server: R = 1 in Murmur, and serializable reads in" + " etcd.")
     private boolean looseReads;
 
     @Option(
@@ -118,7 +123,9 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--threads", description = "Number of threads of the load generator (default: ${DEFAULT-VALUE}).")
     private int threads = 1;
 
-    @Option(names = "--quick", description = "Runs a trial of under two minutes, which is too short for reliable figures.")
+    @Option(
+            names = "--quick",
+            description = "Runs a trial of under two minutes, which is too short for reliable figures.")
     private boolean quick;
 
     @Option(
@@ -136,7 +143,9 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--murmur", description = "Murmur's start script (default: ${DEFAULT-VALUE}).")
     private Path murmur = Path.of("bin/murmur");
 
-    @Option(names = "--before", description = "Adds the target before, which uses this start script of another Murmur build.")
+    @Option(
+            names = "--before",
+            description = "Adds the target before, which uses this start script of another Murmur build.")
     private @Nullable Path before;
 
     public static void main(String[] arguments) {

@@ -3,8 +3,8 @@ package io.murmur.load.bench;
 import io.murmur.load.codec.KeySpace;
 import io.murmur.load.generator.Generator;
 import io.murmur.load.generator.Round;
-import io.murmur.load.generator.Tally;
 import io.murmur.load.generator.RoundListener;
+import io.murmur.load.generator.Tally;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.target.Target;
 import java.io.IOException;
@@ -82,7 +82,9 @@ public final class Turns {
             throws IOException, InterruptedException {
         for (Scenario scenario : scenarios) {
             if (warmUpSeconds > 0) {
-                generator.run(round(target, scenario, warmUpSeconds / scenarios.size(), Round.Purpose.MEASURE), RoundListener.NONE);
+                generator.run(
+                        round(target, scenario, warmUpSeconds / scenarios.size(), Round.Purpose.MEASURE),
+                        RoundListener.NONE);
             }
         }
         progress.accept(String.format(Locale.ROOT, "%s: warmed up for %.1f s", target.name(), warmUpSeconds));
@@ -111,7 +113,8 @@ public final class Turns {
     public Generator.Outcome run(Target target, Scenario scenario, RoundListener watch)
             throws IOException, InterruptedException {
         return generator.run(
-                round(target, scenario, seconds, scenario.flood() ? Round.Purpose.FLOOD : Round.Purpose.MEASURE), watch);
+                round(target, scenario, seconds, scenario.flood() ? Round.Purpose.FLOOD : Round.Purpose.MEASURE),
+                watch);
     }
 
     private static String refusalOf(Tally tally) {

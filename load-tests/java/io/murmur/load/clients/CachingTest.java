@@ -113,7 +113,8 @@ public final class CachingTest implements Callable<Integer> {
                         "-cp",
                         System.getProperty("java.class.path"),
                         LettuceReader.class.getName());
-            case "node-redis" -> List.of("env", folder + "node-redis.mjs", "load-tests/checks/clients.d/node-redis/start");
+            case "node-redis" ->
+                List.of("env", folder + "node-redis.mjs", "load-tests/checks/clients.d/node-redis/start");
             case "redis-py" -> List.of("env", folder + "redis_py.py", "load-tests/checks/clients.d/redis-py/start");
             default -> throw new IllegalArgumentException("there is no client " + name);
         };

@@ -31,7 +31,8 @@ record ClientResult(
     ///
     /// @param gapMax the longest allowed time between two turns, in seconds
     /// @param processError the error of the client's process; empty if there was none
-    static ClientResult of(String name, List<ClientProcess.Line> lines, Outage times, double gapMax, String processError) {
+    static ClientResult of(
+            String name, List<ClientProcess.Line> lines, Outage times, double gapMax, String processError) {
         List<String> texts = lines.stream().map(ClientProcess.Line::text).toList();
         String version = texts.stream()
                 .filter(text -> text.startsWith("client "))

@@ -28,8 +28,8 @@ final class ClientResultTest {
 
     @Test
     void rejectsClientThatStopsWhileNodeIsDown() {
-        assertFalse(
-                result(ClientResult.STEPS, 9, 14, 16, 18, 20, 22, 24, 26, 28, 30).hasPassed());
+        assertFalse(result(ClientResult.STEPS, 9, 14, 16, 18, 20, 22, 24, 26, 28, 30)
+                .hasPassed());
     }
 
     @Test

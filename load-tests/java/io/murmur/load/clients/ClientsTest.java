@@ -29,8 +29,10 @@ public final class ClientsTest implements Callable<Integer> {
                     + "installed clients).")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--steady", description = "Seconds of load before the node is killed, and after it has restarted "
-            + "(default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--steady",
+            description = "Seconds of load before the node is killed, and after it has restarted "
+                    + "(default: ${DEFAULT-VALUE}).")
     private double steadySeconds = 2;
 
     @Option(names = "--dead", description = "Seconds that the node stays down (default: ${DEFAULT-VALUE}).")
@@ -66,7 +68,8 @@ public final class ClientsTest implements Callable<Integer> {
             }
             return 0;
         }
-        ClientCluster.Timing pace = new ClientCluster.Timing((long) (steadySeconds * 1000), (long) (deadSeconds * 1000), gapSeconds);
+        ClientCluster.Timing pace =
+                new ClientCluster.Timing((long) (steadySeconds * 1000), (long) (deadSeconds * 1000), gapSeconds);
         boolean allPassed = true;
         try (MurmurFleet fleet = new MurmurFleet(murmur.toAbsolutePath(), data.resolve("murmur"), Map.of())) {
             ClientCluster stage = new ClientCluster(fleet, pace, data);

@@ -42,7 +42,8 @@ record CrowdImpact(String what, Tally others, long connected, long refused, long
             faults.add(what + ": " + failed() + " requests of regular clients failed " + others.refusal());
         }
         if (others.latencyMillis(100) > plan.waitMillisMax()) {
-            faults.add(String.format(Locale.ROOT, "%s: a regular client waited for %.0f ms", what, others.latencyMillis(100)));
+            faults.add(String.format(
+                    Locale.ROOT, "%s: a regular client waited for %.0f ms", what, others.latencyMillis(100)));
         }
         if (refused > 0) {
             faults.add(what + ": " + refused + " connections could not be made");

@@ -23,7 +23,8 @@ record CrowdPlan(
 
     CrowdPlan {
         if (connections < 1 || perSecond <= 0 || crowd < 1 || phaseMillis < 1) {
-            throw new IllegalArgumentException("the crowd, the regular clients and the duration must all be greater than 0");
+            throw new IllegalArgumentException(
+                    "the crowd, the regular clients and the duration must all be greater than 0");
         }
     }
 }

@@ -35,19 +35,25 @@ public final class CrowdTest implements Callable<Integer> {
         List<CrowdBehaviour> manners() {
             return this == RAFT
                     ? List.of(CrowdBehaviour.BLOCKED, CrowdBehaviour.SUBSCRIBED)
-                    : List.of(CrowdBehaviour.IDLE, CrowdBehaviour.STORM, CrowdBehaviour.HALF, CrowdBehaviour.LONG, CrowdBehaviour.DEAF);
+                    : List.of(
+                            CrowdBehaviour.IDLE,
+                            CrowdBehaviour.STORM,
+                            CrowdBehaviour.HALF,
+                            CrowdBehaviour.LONG,
+                            CrowdBehaviour.DEAF);
         }
     }
 
     @Option(
             names = "--protocol",
-            description =
-                    "Protocol of the default namespace: raft for blocked clients and subscribers, active "
-                            + "for the other crowds (default: both).")
+            description = "Protocol of the default namespace: raft for blocked clients and subscribers, active "
+                    + "for the other crowds (default: both).")
     private List<Protocol> protocols = new ArrayList<>(List.of(Protocol.values()));
 
-    @Option(names = "--crowd", description = "Number of idle clients, and of simultaneous clients in a connection storm "
-            + "(default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--crowd",
+            description = "Number of idle clients, and of simultaneous clients in a connection storm "
+                    + "(default: ${DEFAULT-VALUE}).")
     private int crowd = 10_000;
 
     @Option(names = "--connections", description = "Of the others (default: ${DEFAULT-VALUE}).")
@@ -94,8 +100,8 @@ public final class CrowdTest implements Callable<Integer> {
             String name = protocol.name().toLowerCase(Locale.ROOT);
             String namespace = "murmur.namespaces.default.protocol = " + name;
             lines.add(namespace);
-            try (MurmurFleet fleet =
-                    new MurmurFleet(options.program(), data.resolve(name), Map.of(), connectionLimit + namespace + "\n")) {
+            try (MurmurFleet fleet = new MurmurFleet(
+                    options.program(), data.resolve(name), Map.of(), connectionLimit + namespace + "\n")) {
                 for (CrowdImpact felt : new CrowdDrill(fleet, plan, System.err::println).run(protocol.manners())) {
                     lines.add(felt.line());
                     faults.addAll(felt.faults(plan));

@@ -56,8 +56,7 @@ public final class DelayCost {
         Arrays.sort(nanos);
         System.out.printf(
                 Locale.ROOT,
-                "trace of one write: %.0f ns (median of %d rounds; %.0f to %.0f), %d bytes of "
-                        + "garbage%n",
+                "trace of one write: %.0f ns (median of %d rounds; %.0f to %.0f), %d bytes of " + "garbage%n",
                 nanos[ROUNDS / 2],
                 ROUNDS,
                 nanos[0],

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 /// @param firstNodes the node that each client connects to first. The node numbers of this [Fleet] are indexes into
 ///     this list
 /// @param failsOver whether a client that cannot connect to its node fails over to the other nodes
-public record Clients(MurmurFleet nodes, List<Integer> firstNodes, List<String> login, boolean failsOver) implements Fleet {
+public record Clients(MurmurFleet nodes, List<Integer> firstNodes, List<String> login, boolean failsOver)
+        implements Fleet {
 
     @Override
     public Caller caller(int node, int timeoutMillis) {

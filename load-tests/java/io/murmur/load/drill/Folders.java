@@ -39,7 +39,8 @@ public final class Folders {
     private static void delete(Path folder) throws IOException {
         try (Stream<Path> found = Files.list(folder)) {
             if (!Files.exists(folder.resolve(MARK)) && found.findAny().isPresent()) {
-                throw new IOException(folder + " is not empty and was not created by an earlier run. Choose another directory.");
+                throw new IOException(
+                        folder + " is not empty and was not created by an earlier run. Choose another directory.");
             }
         }
         remove(folder);

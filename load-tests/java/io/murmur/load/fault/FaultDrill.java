@@ -277,8 +277,7 @@ final class FaultDrill {
         }
         OptionalDouble first = seconds(seen.healNanos(), seen.moments().first());
         if (plan.firstMillis() > 0 && first.isPresent() && first.getAsDouble() * 1000 > plan.firstMillis()) {
-            faults.add(
-                    "no write crossed the healed network partition for more than " + plan.firstMillis() + " ms");
+            faults.add("no write crossed the healed network partition for more than " + plan.firstMillis() + " ms");
         }
         return faults;
     }

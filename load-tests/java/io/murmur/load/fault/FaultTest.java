@@ -35,8 +35,7 @@ import picocli.CommandLine.Option;
         description = {
             "Injects network, process, clock and disk faults into real nodes under load, and "
                     + "checks the guarantees for clients.",
-            "Needs root, iproute2 and iptables; disk faults need gcc, and clock faults need "
-                    + "faketime."
+            "Needs root, iproute2 and iptables; disk faults need gcc, and clock faults need " + "faketime."
         })
 public final class FaultTest implements Callable<Integer> {
 
@@ -44,19 +43,28 @@ public final class FaultTest implements Callable<Integer> {
 
     private static final int SMALL_DATA_DIRECTORY_MIB = 700;
 
-    @Option(names = "--faults", split = ",", description = "The faults to inject, in order (default: all that apply to this cluster).")
+    @Option(
+            names = "--faults",
+            split = ",",
+            description = "The faults to inject, in order (default: all that apply to this cluster).")
     private List<String> names = List.of();
 
-    @Option(names = "--nodes", description = "Number of nodes. Each key has three replicas (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--nodes",
+            description = "Number of nodes. Each key has three replicas (default: ${DEFAULT-VALUE}).")
     private int nodes = 3;
 
     @Option(names = "--seconds", description = "How long each fault lasts (default: ${DEFAULT-VALUE}).")
     private double faultSeconds = 60;
 
-    @Option(names = "--steady", description = "Seconds of load before and after each fault (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--steady",
+            description = "Seconds of load before and after each fault (default: ${DEFAULT-VALUE}).")
     private double steadySeconds = 5;
 
-    @Option(names = "--minutes", description = "Repeats the faults for this number of minutes (default: run them once).")
+    @Option(
+            names = "--minutes",
+            description = "Repeats the faults for this number of minutes (default: run them once).")
     private double minutes = 0;
 
     @Option(
@@ -76,7 +84,9 @@ public final class FaultTest implements Callable<Integer> {
     @Option(names = "--workers", description = "Number of clients per node (default: ${DEFAULT-VALUE}).")
     private int workersPerNode = 2;
 
-    @Option(names = "--think", description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--think",
+            description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 4_000;
 
     @Mixin

@@ -160,7 +160,8 @@ final class GeneratorTest {
         return value == null ? "$-1\r\n" : "$" + value.length() + "\r\n" + value + "\r\n";
     }
 
-    private static Generator.Outcome run(FakeNode node, int readPercent, double perSecond, long millis, Round.Purpose aim)
+    private static Generator.Outcome run(
+            FakeNode node, int readPercent, double perSecond, long millis, Round.Purpose aim)
             throws IOException, InterruptedException {
         return run(new Round(
                 List.of(node.address()),

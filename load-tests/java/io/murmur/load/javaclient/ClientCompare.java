@@ -36,7 +36,10 @@ public final class ClientCompare implements Callable<Integer> {
     private final boolean hasNetworks;
     private final Findings findings = new Findings();
 
-    @Option(names = "--parts", split = ",", description = "The parts to run: throughput, cache or staleness (default: all).")
+    @Option(
+            names = "--parts",
+            split = ",",
+            description = "The parts to run: throughput, cache or staleness (default: all).")
     private List<Part> parts = List.of(Part.values());
 
     @Option(

@@ -1,9 +1,9 @@
 package io.murmur.load.javaclient;
 
 import io.murmur.load.drill.AdminClient;
-import io.murmur.load.raft.NodeFault;
 import io.murmur.load.raft.FaultInjector;
 import io.murmur.load.raft.Leader;
+import io.murmur.load.raft.NodeFault;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.scene.Network;
 import io.murmur.load.target.MurmurFleet;

@@ -36,7 +36,8 @@ record Findings(List<String> counts, Checker.Verdict verdict, List<String> fault
         counts.add(count(history, Event.Kind.DELETE, "deletes"));
         counts.add(count(history, Event.Kind.READ, "reads under load"));
         counts.add(reads.size() + " reads afterwards, through every node and with every pair of nodes");
-        counts.add(verdict.late() + " reads returned a write without a reply after newer acknowledged writes (allowed)");
+        counts.add(
+                verdict.late() + " reads returned a write without a reply after newer acknowledged writes (allowed)");
         evidence.outages()
                 .forEach(outage -> judge(outage, nodes, history, plan.gapMillis())
                         .forEach((gap, isLong) -> {

@@ -1,7 +1,7 @@
 package io.murmur.load.kill;
 
-import io.murmur.load.history.HistoryClient;
 import io.murmur.load.history.Event;
+import io.murmur.load.history.HistoryClient;
 import io.murmur.load.history.Readback;
 import io.murmur.load.history.Service;
 import io.murmur.load.history.Workers;

@@ -29,7 +29,9 @@ public final class KillTest implements Callable<Integer> {
     @Option(names = "--workers", description = "Number of clients per node (default: ${DEFAULT-VALUE}).")
     private int workersPerNode = 4;
 
-    @Option(names = "--think", description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--think",
+            description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 1_000;
 
     @Option(names = "--steady", description = "Seconds of load between kills (default: ${DEFAULT-VALUE}).")

@@ -61,7 +61,9 @@ public final class LargeData implements Callable<Integer> {
     @Option(names = "--warm-up", description = "Seconds of warm-up for Murmur (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds = 30;
 
-    @Option(names = "--connections", description = "Number of connections, each with one request in flight (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--connections",
+            description = "Number of connections, each with one request in flight (default: ${DEFAULT-VALUE}).")
     private int connections = 200;
 
     @Option(

@@ -1,8 +1,8 @@
 package io.murmur.load.moves;
 
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Clients;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.AdminClient;
 import io.murmur.load.scene.Network;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;

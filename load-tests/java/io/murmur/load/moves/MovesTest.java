@@ -1,9 +1,9 @@
 package io.murmur.load.moves;
 
 import io.murmur.load.bench.Machine;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.AdminClient;
 import io.murmur.load.history.Load;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.scene.Enclosure;
@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
         description = {
             "Grows a cluster under load from 3 to 5 nodes, shrinks it to 3 others, and replaces a"
                     + " disk. Checks the guarantees for clients.",
-            "The network partition needs root, iproute2 and iptables, and is skipped without "
-                    + "them."
+            "The network partition needs root, iproute2 and iptables, and is skipped without " + "them."
         },
         footer = {"", "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options."})
 public final class MovesTest implements Callable<Integer> {
@@ -56,7 +55,9 @@ public final class MovesTest implements Callable<Integer> {
             description = "murmur.exchange.bytes-per-second of the nodes (default: ${DEFAULT-VALUE}).")
     private String rate = "16 MiB";
 
-    @Option(names = "--think", description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--think",
+            description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 40_000;
 
     @Option(
@@ -124,7 +125,8 @@ public final class MovesTest implements Callable<Integer> {
                 MurmurFleet.SHORT_LIVED,
                 MovesDrill.SETTINGS + "murmur.cluster.partitions = " + partitions
                         + "\nmurmur.exchange.bytes-per-second = " + rate + "\n")) {
-            AdminClient questions = new AdminClient(fleet, options.program(), List.of(), List.of(), millis(limitSeconds));
+            AdminClient questions =
+                    new AdminClient(fleet, options.program(), List.of(), List.of(), millis(limitSeconds));
             findings = new MovesDrill(questions, network, plan, System.err::println).run();
         }
         lines.addAll(findings.report());

@@ -1,8 +1,8 @@
 package io.murmur.load.moves;
 
 import io.murmur.load.drill.Findings;
-import io.murmur.load.history.HistoryClient;
 import io.murmur.load.history.Event;
+import io.murmur.load.history.HistoryClient;
 import io.murmur.load.history.Load;
 import io.murmur.load.history.Readback;
 import io.murmur.load.history.Workers;

@@ -1,8 +1,8 @@
 package io.murmur.load.operator;
 
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.AdminClient;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.scene.Enclosure;
 import io.murmur.load.scene.Network;
@@ -91,8 +91,8 @@ public final class CarelessOperator implements Callable<Integer> {
 
     @Option(
             names = "--patience",
-            description = "Timeout in seconds for each condition that the drill waits for "
-                    + "(default: ${DEFAULT-VALUE}).")
+            description =
+                    "Timeout in seconds for each condition that the drill waits for " + "(default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds = 180;
 
     @Mixin

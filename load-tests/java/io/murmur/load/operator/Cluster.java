@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.drill.Folders;
 import io.murmur.load.drill.AdminClient;
+import io.murmur.load.drill.Folders;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;

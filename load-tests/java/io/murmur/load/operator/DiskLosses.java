@@ -1,8 +1,8 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.drill.Folders;
-import io.murmur.load.raft.NodeFault;
 import io.murmur.load.raft.FaultInjector;
+import io.murmur.load.raft.NodeFault;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import java.io.IOException;
@@ -221,7 +221,8 @@ final class DiskLosses {
         }
         Stream<String> words =
                 Stream.of("recover", "--nodes", String.join(",", Cluster.names(left)), Cluster.ACCEPT_LOSS);
-        cluster.retryUntilSuccess(left.getFirst(), Stream.concat(words, Stream.of(flags)).toArray(String[]::new));
+        cluster.retryUntilSuccess(
+                left.getFirst(), Stream.concat(words, Stream.of(flags)).toArray(String[]::new));
         inspection.requireService("recover", left);
     }
 }

@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.drill.Folders;
 import io.murmur.load.drill.AdminClient;
+import io.murmur.load.drill.Folders;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Site;
@@ -97,7 +97,8 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             }
             restore(questions);
             List<String> faults = new ArrayList<>();
-            retryUntilSuccess(questions.nodes(), "the samples are read", caller -> faults.addAll(samples.faults(caller)));
+            retryUntilSuccess(
+                    questions.nodes(), "the samples are read", caller -> faults.addAll(samples.faults(caller)));
             if (!faults.isEmpty()) {
                 throw new IOException("the restore has " + faults.size() + " errors, such as "
                         + faults.stream().limit(5).toList());

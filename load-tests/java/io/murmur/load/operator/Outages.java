@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.raft.NodeFault;
 import io.murmur.load.raft.FaultInjector;
+import io.murmur.load.raft.NodeFault;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
@@ -17,7 +17,8 @@ final class Outages {
 
     private static final int WRITES = 10;
     private static final int LAST_MILLIS_MAX = 6_000;
-    private static final List<NodeFault> CUTS = List.of(NodeFault.CUT_OFF, NodeFault.CUT_FROM_ONE, NodeFault.MUTE, NodeFault.DEAF);
+    private static final List<NodeFault> CUTS =
+            List.of(NodeFault.CUT_OFF, NodeFault.CUT_FROM_ONE, NodeFault.MUTE, NodeFault.DEAF);
     private static final List<Integer> SHIFTS_SECONDS = List.of(-86_400, -30, 2, 30, 86_400);
     private static final int FLOOD_VALUE_BYTES = 512 << 10;
     /// The number of bytes to write so that a log that is never released exceeds its limit.

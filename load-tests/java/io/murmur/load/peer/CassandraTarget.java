@@ -40,7 +40,9 @@ public final class CassandraTarget implements Target {
             Path home = Files.createDirectories(folder.resolve("n" + node)).toAbsolutePath();
             Files.writeString(home.resolve("cassandra.yaml"), configuration(node));
             processes.add(ServerProcess.start(
-                    List.of(VERSION_COMMAND.getFirst(), home.toString()), Map.of(), folder.resolve("n" + node + ".log")));
+                    List.of(VERSION_COMMAND.getFirst(), home.toString()),
+                    Map.of(),
+                    folder.resolve("n" + node + ".log")));
         }
         for (InetSocketAddress address : addresses()) {
             await(address, Consistency.ONE, "SELECT key FROM system.local");

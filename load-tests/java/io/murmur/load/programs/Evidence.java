@@ -68,7 +68,8 @@ record Evidence(List<String> lines) {
             found.add(duplicates() + " repeats, but only " + count("cut") + " cut connections");
         }
         if (count("error") > 0 && count("cut") == 0) {
-            found.add("an error although no connection was closed: " + of("error").getFirst());
+            found.add(
+                    "an error although no connection was closed: " + of("error").getFirst());
         }
         if (count("cut") > 0 && count("killed") == 0) {
             found.add("a node that was not killed has closed a connection");

@@ -31,7 +31,8 @@ final class JudgementTest {
     void appliesShortWaitLimitOnlyToPaxosWhenNodeStopsReplying() {
         List<Wait> second = List.of(new Wait(1, 0, 1_000_000_000));
         Map<Protocol, List<Wait>> waits = Map.of(Protocol.RAFT, second, Protocol.PAXOS, second);
-        Stage stage = new Stage(1, NodeFault.PAUSED, Set.of(0), 0, 1, 2, List.of(), List.of(), waits, Map.of(), List.of());
+        Stage stage =
+                new Stage(1, NodeFault.PAUSED, Set.of(0), 0, 1, 2, List.of(), List.of(), waits, Map.of(), List.of());
 
         RaftReport report = RaftReport.of(List.of(stage), new RaftPlan(1, 500, 1, 1, 1, 300, 2_000, 300));
 

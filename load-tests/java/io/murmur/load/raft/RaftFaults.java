@@ -71,8 +71,8 @@ public final class RaftFaults implements Callable<Integer> {
 
     @Option(
             names = "--think",
-            description = "A client's average pause between operations, in microseconds "
-                    + "(default: ${DEFAULT-VALUE}).")
+            description =
+                    "A client's average pause between operations, in microseconds " + "(default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 5_000;
 
     @Option(
@@ -81,12 +81,16 @@ public final class RaftFaults implements Callable<Integer> {
                     + "limit (default: ${DEFAULT-VALUE}).")
     private double endedSeconds = 0.3;
 
-    @Option(names = "--wait-silent", description = "Seconds that raft clients of other nodes may wait when a node stops replying "
-            + "(default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--wait-silent",
+            description = "Seconds that raft clients of other nodes may wait when a node stops replying "
+                    + "(default: ${DEFAULT-VALUE}).")
     private double silentSeconds = 2;
 
-    @Option(names = "--wait-paxos", description = "Seconds that paxos clients of other nodes may wait in both cases "
-            + "(default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--wait-paxos",
+            description = "Seconds that paxos clients of other nodes may wait in both cases "
+                    + "(default: ${DEFAULT-VALUE}).")
     private double paxosSeconds = 0.3;
 
     @Mixin

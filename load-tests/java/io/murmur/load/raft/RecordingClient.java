@@ -117,7 +117,8 @@ final class RecordingClient implements AutoCloseable {
     }
 
     private Reply askOnce(Step step) throws IOException {
-        PendingRetry current = pendingRetry == null ? new PendingRetry(step, name + "-" + ++ids, System.nanoTime()) : pendingRetry;
+        PendingRetry current =
+                pendingRetry == null ? new PendingRetry(step, name + "-" + ++ids, System.nanoTime()) : pendingRetry;
         pendingRetry = current;
         List<String> command = new ArrayList<>(List.of("KV.ONCE", current.id()));
         command.addAll(step.commands().getFirst());

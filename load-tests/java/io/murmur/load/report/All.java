@@ -62,8 +62,8 @@ public final class All implements Callable<Integer> {
     @Option(
             names = "--keys",
             split = ",",
-            description = "Numbers of keys, in ascending order (default: 10000,100000,1000000, quick: "
-                    + "2000,20000).")
+            description =
+                    "Numbers of keys, in ascending order (default: 10000,100000,1000000, quick: " + "2000,20000).")
     private List<Long> keys = List.of();
 
     @Option(
@@ -156,7 +156,8 @@ public final class All implements Callable<Integer> {
     }
 
     private Path write(Findings findings) throws IOException {
-        String name = "report-" + begun.format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")) + (quick ? "-quick" : "");
+        String name =
+                "report-" + begun.format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")) + (quick ? "-quick" : "");
         Files.createDirectories(results);
         Files.writeString(results.resolve(name + ".json"), Page.json(findings));
         return Files.writeString(results.resolve(name + ".html"), Page.html(findings));

@@ -36,7 +36,9 @@ public final class Enclosure {
             // The first use of iptables in a network loads the necessary kernel modules.
             Commands.Ended tried = Commands.run(
                     command(List.of("sh", "-c", "ip link add probe type bridge && iptables -w -S >/dev/null")));
-            return tried.exit() == 0 ? "" : "private network namespaces are not allowed here; run as root: " + tried.output();
+            return tried.exit() == 0
+                    ? ""
+                    : "private network namespaces are not allowed here; run as root: " + tried.output();
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
         }

@@ -46,13 +46,7 @@ public final class Faults {
                     Faults::whole,
                     false,
                     course(scene -> oneWay(scene, true), HEAL)),
-            new Fault(
-                    "ring",
-                    "each node reaches only two others",
-                    5,
-                    Faults::whole,
-                    true,
-                    course(Faults::ring, HEAL)),
+            new Fault("ring", "each node reaches only two others", 5, Faults::whole, true, course(Faults::ring, HEAL)),
             new Fault(
                     "flapping",
                     "the last node is cut off and reconnected every two seconds",

@@ -120,7 +120,8 @@ public final class Members implements AutoCloseable {
         List<String> faults = new ArrayList<>();
         Set<String> shown = new TreeSet<>(Arrays.asList((listing == null ? "" : listing).split("\\s+")));
         of(key).forEach((member, fate) -> {
-            boolean isWrong = shown.contains(member) ? fate == State.REMOVED || fate == State.NEVER : fate == State.ADDED;
+            boolean isWrong =
+                    shown.contains(member) ? fate == State.REMOVED || fate == State.NEVER : fate == State.ADDED;
             if (isWrong) {
                 faults.add(
                         (fate == State.ADDED ? "lost: " : "came back: ") + member + " of " + key + " on node " + node);

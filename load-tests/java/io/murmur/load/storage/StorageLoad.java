@@ -38,7 +38,9 @@ public final class StorageLoad implements Callable<Integer> {
     @Option(names = "--overwrites", description = "How often every key is overwritten (default: ${DEFAULT-VALUE}).")
     private int overwrites = 10;
 
-    @Option(names = "--tail", description = "Size of the log in MiB at which the process is killed (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--tail",
+            description = "Size of the log in MiB at which the process is killed (default: ${DEFAULT-VALUE}).")
     private long tailMib = 100;
 
     @Option(names = "--heap", description = "Heap size of the process (default: ${DEFAULT-VALUE}).")
@@ -47,10 +49,14 @@ public final class StorageLoad implements Callable<Integer> {
     @Option(names = "--rss", description = "Limit for resident memory, in MiB (default: ${DEFAULT-VALUE}).")
     private long rssMibMax = 512;
 
-    @Option(names = "--disk", description = "Limit for disk use, as a multiple of the live data (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--disk",
+            description = "Limit for disk use, as a multiple of the live data (default: ${DEFAULT-VALUE}).")
     private double diskTimesMax = 3;
 
-    @Option(names = "--open", description = "Time limit in seconds for reopening the directory (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--open",
+            description = "Time limit in seconds for reopening the directory (default: ${DEFAULT-VALUE}).")
     private double openSecondsMax = 20;
 
     @Option(names = "--data", description = "Directory for the data (default: ${DEFAULT-VALUE}).")

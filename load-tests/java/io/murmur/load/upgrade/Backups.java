@@ -1,8 +1,8 @@
 package io.murmur.load.upgrade;
 
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Findings;
 import io.murmur.load.drill.Folders;
-import io.murmur.load.drill.AdminClient;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import java.io.IOException;

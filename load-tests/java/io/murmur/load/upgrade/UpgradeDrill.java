@@ -1,9 +1,9 @@
 package io.murmur.load.upgrade;
 
 import io.murmur.cluster.plan.Steps;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Clients;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.AdminClient;
 import io.murmur.load.history.Event;
 import io.murmur.load.history.Load;
 import io.murmur.load.history.Readback;

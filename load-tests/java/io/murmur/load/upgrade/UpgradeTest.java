@@ -1,9 +1,9 @@
 package io.murmur.load.upgrade;
 
 import io.murmur.load.bench.Machine;
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.AdminClient;
 import io.murmur.load.history.Load;
 import io.murmur.load.sides.BothSides;
 import io.murmur.load.target.MurmurFleet;
@@ -47,7 +47,9 @@ public final class UpgradeTest implements Callable<Integer> {
     @Option(names = "--workers", description = "Number of clients per node (default: ${DEFAULT-VALUE}).")
     private int workersPerNode = 4;
 
-    @Option(names = "--think", description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--think",
+            description = "A client's pause between operations, in microseconds (default: ${DEFAULT-VALUE}).")
     private int thinkMicros = 2_000;
 
     @Option(

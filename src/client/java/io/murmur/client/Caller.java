@@ -113,7 +113,8 @@ final class Caller {
     /// Starts a call as soon as the [Limits] allow it. This may block, so it must not run on the network thread.
     private Call start(Request request, long deadlineNanos, @Nullable Identity earlier, Consumer<Outcome> completion) {
         boolean blocks = !request.isTransaction() && request.command().mayBlock();
-        boolean needsExclusive = request.connectionId() == Request.ANY_CONNECTION && (blocks || request.isTransaction());
+        boolean needsExclusive =
+                request.connectionId() == Request.ANY_CONNECTION && (blocks || request.isTransaction());
         int connectionId = needsExclusive ? limits.acquireConnection(deadlineNanos) : request.connectionId();
         // A call on an exclusive connection needs no further permit, because those connections are limited too.
         boolean isAdmitted = needsExclusive ? connectionId != Request.ANY_CONNECTION : limits.reserve(deadlineNanos);

@@ -99,8 +99,8 @@ public final class ClientSettings {
 
     private static int within(String name, int number, int min, int max) {
         if (number < min || number > max) {
-            throw new IllegalArgumentException(name + " must be "
-                    + (number < min ? "at least " + min : "at most " + max) + ", not " + number);
+            throw new IllegalArgumentException(
+                    name + " must be " + (number < min ? "at least " + min : "at most " + max) + ", not " + number);
         }
         return number;
     }

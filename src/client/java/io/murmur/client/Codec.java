@@ -41,7 +41,8 @@ public interface Codec<T> {
                 try {
                     T value = mapper.readValue(bytes, type);
                     if (value == null) {
-                        throw new IllegalArgumentException("the stored value is null instead of a " + type.toCanonical());
+                        throw new IllegalArgumentException(
+                                "the stored value is null instead of a " + type.toCanonical());
                     }
                     return value;
                 } catch (IOException e) {

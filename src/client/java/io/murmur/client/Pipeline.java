@@ -64,8 +64,9 @@ final class Pipeline implements AsyncCommands {
             }
         };
         // Continue on another thread. Otherwise a long queue of commands that all fail would overflow the stack.
-        CompletableFuture<Void> unused =
-                earlier.isDone() ? earlier.thenAccept(sendOrReject) : earlier.thenAcceptAsync(sendOrReject, caller::runCallback);
+        CompletableFuture<Void> unused = earlier.isDone()
+                ? earlier.thenAccept(sendOrReject)
+                : earlier.thenAcceptAsync(sendOrReject, caller::runCallback);
         return result;
     }
 

@@ -216,8 +216,9 @@ public final class Users {
     /// @throws IOException if the change cannot be persisted or the table is full. Nothing has changed in that case
     public void change(String name, @Nullable String text) throws IOException {
         if (isConfigured(name)) {
-            throw new IOException("the user " + name + " is defined in murmur.access.users of this node's configuration,"
-                    + " which commands do not change");
+            throw new IOException(
+                    "the user " + name + " is defined in murmur.access.users of this node's configuration,"
+                            + " which commands do not change");
         }
         store.admitChange();
         synchronized (writing) {

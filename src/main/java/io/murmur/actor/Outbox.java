@@ -82,7 +82,9 @@ public final class Outbox {
         NodeId self = routes.localIdentity().self().node();
         if (to.equals(self)) {
             deliverLocally(
-                    self, queued.message(), timing(queued, routes.localIdentity().nanos()));
+                    self,
+                    queued.message(),
+                    timing(queued, routes.localIdentity().nanos()));
         } else {
             batchFor(to).messages().add(queued);
         }
@@ -92,7 +94,9 @@ public final class Outbox {
         RequestTiming requestTiming = queued.requestTiming();
         return requestTiming == null
                 ? Timing.within(queued.waitsMillis())
-                : Timing.ofReply(requestTiming.waitedNanos(), leavesNanos - requestTiming.arrivedNanos() - requestTiming.waitedNanos());
+                : Timing.ofReply(
+                        requestTiming.waitedNanos(),
+                        leavesNanos - requestTiming.arrivedNanos() - requestTiming.waitedNanos());
     }
 
     private void deliverLocally(NodeId self, Message message, Timing timing) {

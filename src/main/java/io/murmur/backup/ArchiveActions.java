@@ -5,10 +5,10 @@ import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.DamagedFile;
 import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.Pruning;
+import io.murmur.backup.load.KeyNames;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.TextTable;
-import io.murmur.backup.load.KeyNames;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
@@ -75,7 +75,8 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
             out.flush();
         }
         if (damaged > 0) {
-            throw new CommandFailed(ExitCode.REFUSED, 
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
                     damaged + " of " + KeyNames.count(names.size(), "backup") + " cannot be restored");
         }
     }

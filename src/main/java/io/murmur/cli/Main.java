@@ -2,6 +2,7 @@ package io.murmur.cli;
 
 import io.murmur.cli.backup.BackupCommand;
 import io.murmur.cli.certificates.CertificatesCommand;
+import io.murmur.cli.command.CommandContext;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.command.MurmurCommand;
 import io.murmur.cli.command.PathConverter;
@@ -11,12 +12,11 @@ import io.murmur.cli.dev.DevCommand;
 import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.lab.LabCommand;
-import io.murmur.cli.command.CommandContext;
 import io.murmur.cli.migrate.ImportCommand;
+import io.murmur.cli.node.InProcessLauncher;
 import io.murmur.cli.node.LogSetup;
 import io.murmur.cli.node.NodeCommand;
 import io.murmur.cli.node.NodeLauncher;
-import io.murmur.cli.node.InProcessLauncher;
 import io.murmur.cli.outages.OutagesCommand;
 import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.process.HostNames;
@@ -69,7 +69,8 @@ public final class Main {
     /// @param program the class whose `main` method runs this command line. `murmur dev` starts its nodes with this
     ///     class
     public CommandLine commandLine(Class<?> program) {
-        CommandContext surroundings = new CommandContext(program.getName(), environment, ProcessControl.OWN, isTerminal());
+        CommandContext surroundings =
+                new CommandContext(program.getName(), environment, ProcessControl.OWN, isTerminal());
         return new CommandLine(new MurmurCommand())
                 .addSubcommand(new NodeCommand(launcher, environment, ProcessControl.OWN, LogSetup::apply))
                 .addSubcommand(new DevCommand(surroundings))

@@ -79,7 +79,8 @@ final class ContextCommands {
                 throw Invocation.syntaxError();
             }
         }
-        Long expectedHash = contextAt == 0 ? null : FORMAT.read(request.at(contextAt)).i64();
+        Long expectedHash =
+                contextAt == 0 ? null : FORMAT.read(request.at(contextAt)).i64();
         // Strip the options before the command is fingerprinted, because a retry does not include FIRST.
         Request plain = Request.ofBytes(
                 IntStream.range(0, optionsAt).mapToObj(request::at).toArray(byte[][]::new));

@@ -41,7 +41,9 @@ record OnceCommand(NameTable<Command> commands) implements Command {
             throw new CommandError(wrapped.text(0) + " cannot be used with KV.ONCE");
         }
         return run(
-                call.request().at(1), command, new Invocation(wrapped, call.keys(), call.client(), call.valueBytesMax()));
+                call.request().at(1),
+                command,
+                new Invocation(wrapped, call.keys(), call.client(), call.valueBytesMax()));
     }
 
     /// Executes a command, or returns the stored reply if the command has already been executed with this id.

@@ -55,7 +55,8 @@ record SequencedReplies(Safeguards safeguards) {
         if (keys.changedBytes() > 0 || safeguards.has(Safeguard.REMEMBER_WITHOUT_EFFECT)) {
             BytesWriter out = new BytesWriter(32).varint(operation.number()).i64(operation.mark());
             ReplyFormat.write(reply, out);
-            long expiresAt = Math.ceilDiv(keys.wallMillis() + RETENTION_MILLIS, EXPIRY_STEP_MILLIS) * EXPIRY_STEP_MILLIS;
+            long expiresAt =
+                    Math.ceilDiv(keys.wallMillis() + RETENTION_MILLIS, EXPIRY_STEP_MILLIS) * EXPIRY_STEP_MILLIS;
             keys.write(operation.row(), Item.text(out.toByteArray()).until(expiresAt));
         }
         return reply;

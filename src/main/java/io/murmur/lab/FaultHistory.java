@@ -125,8 +125,10 @@ record FaultHistory(
                         isEachKeyUsable() ? "" : "a key stayed locked")
                 .filter(message -> !message.isEmpty())
                 .toList();
-        String verdict = violations.isEmpty() ? passedText(linearizable, stale) : "FAILED: " + String.join(", ", violations);
-        return new LabResult.Check(all.size(), linearizable, stale, lost, refusedButRead, violations.isEmpty(), verdict);
+        String verdict =
+                violations.isEmpty() ? passedText(linearizable, stale) : "FAILED: " + String.join(", ", violations);
+        return new LabResult.Check(
+                all.size(), linearizable, stale, lost, refusedButRead, violations.isEmpty(), verdict);
     }
 
     private boolean isEachKeyUsable() {

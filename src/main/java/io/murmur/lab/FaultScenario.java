@@ -5,9 +5,9 @@ import io.murmur.lab.probe.CrashDuringWrites;
 import io.murmur.lab.probe.Item;
 import io.murmur.lab.probe.Protocol;
 import io.murmur.lab.probe.Recorded;
+import io.murmur.server.http.status.NodeStatus;
 import io.murmur.tool.Parallel;
 import io.murmur.tool.Pause;
-import io.murmur.server.http.status.NodeStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,10 +86,11 @@ final class FaultScenario {
             boolean isKill = kind.equals(LabResult.Fault.KILL);
             progress.step(isKill ? "killing a node" : "cutting off a node");
             long start = System.nanoTime();
-            protocols.forEach(protocol -> loads.put(protocol, new SteadyLoad(testbed, shared(protocol), start, threads)));
+            protocols.forEach(
+                    protocol -> loads.put(protocol, new SteadyLoad(testbed, shared(protocol), start, threads)));
             Pause.millis(BEFORE_MILLIS);
-            int victim =
-                    testbed.leaderOf(Protocol.RAFT, shared(Protocol.RAFT).getFirst().key());
+            int victim = testbed.leaderOf(
+                    Protocol.RAFT, shared(Protocol.RAFT).getFirst().key());
             long from = isKill ? kill(victim) : cut(victim);
             Pause.until(from + TimeUnit.MILLISECONDS.toNanos(faultMillis));
             loads.forEach((protocol, load) -> load.switchTo(items(protocol, "-after")));
@@ -148,9 +149,11 @@ final class FaultScenario {
             List<Item> items = inFlight(protocol);
             retries.put(
                     protocol,
-                    threads.submit(() -> Parallel.times(KEYS, i -> retryUntilAcknowledged(nearest, items.get(i), i % 2 == 0)).stream()
-                            .flatMap(List::stream)
-                            .toList()));
+                    threads.submit(() ->
+                            Parallel.times(KEYS, i -> retryUntilAcknowledged(nearest, items.get(i), i % 2 == 0))
+                                    .stream()
+                                    .flatMap(List::stream)
+                                    .toList()));
         }
         return killed;
     }
@@ -171,7 +174,8 @@ final class FaultScenario {
     }
 
     /// Retries a command until it is acknowledged or the timeout has passed. Returns all attempts.
-    private List<Recorded> retryUntilAcknowledged(int location, Item item, boolean isWrite) throws InterruptedException {
+    private List<Recorded> retryUntilAcknowledged(int location, Item item, boolean isWrite)
+            throws InterruptedException {
         List<Recorded> attempts = new ArrayList<>();
         try (Client client = testbed.client(location)) {
             do {
@@ -257,8 +261,9 @@ final class FaultScenario {
         List<Item> items = Stream.concat(
                         shared(protocol).stream(), unanswered.stream().map(Recorded::item))
                 .toList();
-        List<Recorded> lastReads =
-                Parallel.map(items, item -> retryUntilAcknowledged(times.victim(), item, false).getLast());
+        List<Recorded> lastReads = Parallel.map(
+                items,
+                item -> retryUntilAcknowledged(times.victim(), item, false).getLast());
         return new FaultHistory(protocol, testbed.network(), times, steady, unanswered, retried, lastReads);
     }
 }

@@ -17,7 +17,8 @@ import java.util.stream.IntStream;
 /// protocol.
 ///
 /// @param command the command-line arguments, which the report shows
-public record Lab(Network network, Mix mix, List<Protocol> protocols, Need need, Durations durations, List<String> command) {
+public record Lab(
+        Network network, Mix mix, List<Protocol> protocols, Need need, Durations durations, List<String> command) {
 
     /// The CPU usage at or above which the result notes that this machine limited the throughput.
     static final double BUSY_PERCENT = 75;

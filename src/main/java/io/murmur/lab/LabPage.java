@@ -1,7 +1,7 @@
 package io.murmur.lab;
 
-import io.murmur.tool.Json;
 import io.murmur.server.http.WebFile;
+import io.murmur.tool.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Objects;
@@ -19,15 +19,16 @@ public final class LabPage {
     /// Returns the template with its placeholders filled in. Inserted text is not searched for further
     /// placeholders.
     public static String of(LabResult result) {
-        return PLACEHOLDER.matcher(text("lab/report.html"))
+        return PLACEHOLDER
+                .matcher(text("lab/report.html"))
                 .replaceAll(placeholder -> Matcher.quoteReplacement(
                         switch (placeholder.group(1)) {
                             case "text" -> text(placeholder.group(2));
                             case "module" ->
                                 "data:text/javascript;base64,"
                                         + Base64.getEncoder()
-                                                .encodeToString(
-                                                        text(placeholder.group(2)).getBytes(StandardCharsets.UTF_8));
+                                                .encodeToString(text(placeholder.group(2))
+                                                        .getBytes(StandardCharsets.UTF_8));
                             // Escape `<`, so that the name of a key or location cannot close the script element.
                             default -> Json.of(result).replace("<", "\\u003c");
                         }));

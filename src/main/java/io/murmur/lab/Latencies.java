@@ -80,7 +80,8 @@ final class Latencies {
     }
 
     private double meanOf(int location, boolean isWrite) {
-        return untraced().filter(one -> one.node() == location && one.isWrite() == isWrite)
+        return untraced()
+                .filter(one -> one.node() == location && one.isWrite() == isWrite)
                 .mapToDouble(one -> one.isAcknowledged() ? one.millis() : FAILED_MILLIS)
                 .average()
                 .orElse(FAILED_MILLIS);

@@ -205,7 +205,10 @@ final class Measurements {
     private long syncs() throws IOException, InterruptedException {
         return Parallel.times(
                         locations,
-                        node -> testbed.inspector().status(node, false).storage().syncs())
+                        node -> testbed.inspector()
+                                .status(node, false)
+                                .storage()
+                                .syncs())
                 .stream()
                 .reduce(0L, Long::sum);
     }

@@ -1,9 +1,9 @@
 package io.murmur.lab;
 
 import io.murmur.bytes.ByteOrderMark;
+import io.murmur.storage.failure.FileErrors;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,5 +1,6 @@
 package io.murmur.lab;
 
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.FreePorts;
@@ -8,9 +9,8 @@ import io.murmur.lab.probe.Client;
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Item;
 import io.murmur.lab.probe.Protocol;
-import io.murmur.tool.Pause;
-import io.murmur.cluster.ring.Partitions;
 import io.murmur.machine.Key;
+import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

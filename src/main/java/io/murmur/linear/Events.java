@@ -41,7 +41,8 @@ final class Events {
             keys[i] = Facts.keysOf(operation).stream().mapToInt(model::indexOf).toArray();
             changedNothing[i] = Facts.changedNothing(operation);
             int number = i;
-            firstEquivalent[i] = operation.isAnswered() ? i : unanswered.computeIfAbsent(textOf(operation), _ -> number);
+            firstEquivalent[i] =
+                    operation.isAnswered() ? i : unanswered.computeIfAbsent(textOf(operation), _ -> number);
             sorted.add(new Event(operation.sentNanos(), i, false));
             if (operation.isAnswered()) {
                 sorted.add(new Event(operation.endNanos(), i, true));

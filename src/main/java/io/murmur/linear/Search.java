@@ -73,7 +73,8 @@ final class Search {
         model = new Model(operations);
         events = new Events(operations, model);
         isPlaced = new boolean[operations.size()];
-        operationHashes = new SplittableRandom(operations.size()).longs(operations.size()).toArray();
+        operationHashes =
+                new SplittableRandom(operations.size()).longs(operations.size()).toArray();
         answered = new OpenOperations(operations.size());
         unanswered = new OpenOperations(operations.size());
         state = model.start();
@@ -343,8 +344,8 @@ final class Search {
 
     /// Undoes everything that has happened since `frame` was created.
     ///
-    /// @param conflictKeys the keys that caused the failure. The keys of each undone operation that touches them are
-    ///     added
+    /// @param conflictKeys the keys that caused the failure. The keys of each undone operation that touches them
+    ///     are added
     /// @return whether the operation chosen in `frame` touches these keys
     private boolean undo(Frame frame, BitSet conflictKeys) {
         boolean matters = false;

@@ -47,8 +47,7 @@ final class WrongText {
                     .append(')');
         }
         if (wrong.mistakes() > 0) {
-            text.append("\n\nOther groups of keys that are also wrong: ")
-                    .append(wrong.mistakes());
+            text.append("\n\nOther groups of keys that are also wrong: ").append(wrong.mistakes());
         }
         return text.toString();
     }

@@ -200,7 +200,8 @@ public final class FrameLinks implements AutoCloseable {
     /// Sends a frame to an address at which a node may accept direct connections, although it has not announced
     /// that. The first frames are lost while the connection is being opened.
     public void tryToSend(String node, Place place, Frame frame) {
-        Link link = trialLinks.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, true, unverifiedMillisMax));
+        Link link =
+                trialLinks.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, true, unverifiedMillisMax));
         link.reach(0, place, () -> {});
         var _ = link.send(frame);
     }

@@ -13,8 +13,8 @@ public final class DamagedLog extends IOException {
     DamagedLog(String file, long position, String problem) {
         super("the log is damaged: " + file + ", byte " + position + ": " + problem
                 + ". Nothing was changed. If files of the log were moved or replaced, restore them."
- + " Otherwise this node has lost data that it had acknowledged, and must fetch all"
- + " data from the other nodes, as with an empty disk");
+                + " Otherwise this node has lost data that it had acknowledged, and must fetch all"
+                + " data from the other nodes, as with an empty disk");
         this.file = file;
         this.position = position;
     }

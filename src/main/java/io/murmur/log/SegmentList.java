@@ -66,7 +66,8 @@ final class SegmentList {
         // segments.
         @Nullable SegmentList only = even == null ? odd : even;
         if (!isEmpty || (only != null && only.content.last() >= only.content.first())) {
-            throw new DamagedLog(disk.pathOf(NAME), even == null ? 0 : SLOT_BYTES, "a part of the segment list is missing");
+            throw new DamagedLog(
+                    disk.pathOf(NAME), even == null ? 0 : SLOT_BYTES, "a part of the segment list is missing");
         }
         Content blank = new Content(log, 1, 1, 0);
         SegmentList fresh = new SegmentList(file, blank, 0);
@@ -87,8 +88,7 @@ final class SegmentList {
             throw new DamagedLog(disk.pathOf(NAME), (long) slot * SLOT_BYTES, "the list of segments is damaged");
         }
         if (in.getInt(Integer.BYTES) != FORMAT) {
-            throw new DamagedLog(
-                    disk.pathOf(NAME), 0, "the list was written by an unknown version of Murmur");
+            throw new DamagedLog(disk.pathOf(NAME), 0, "the list was written by an unknown version of Murmur");
         }
         Content content =
                 new Content(in.getLong(LOG_AT), in.getLong(FIRST_AT), in.getLong(FIRST_RECORD_AT), in.getLong(LAST_AT));

@@ -7,8 +7,8 @@ public sealed interface Output<A> {
 
     /// Sends `message` to the node `to`. The message may be lost, delayed, duplicated or reordered.
     ///
-    /// @param timeoutMillis the time after which the message is useless; [Outputs#NO_DEADLINE] if it must be handled
-    ///     however late it arrives
+    /// @param timeoutMillis the time after which the message is useless; [Outputs#NO_DEADLINE] if it must be
+    ///     handled however late it arrives
     record Send<A>(NodeId to, Message message, int timeoutMillis) implements Output<A> {
 
         public Send(NodeId to, Message message) {

@@ -70,7 +70,8 @@ final class Bindings {
     }
 
     void timer(String name, String description, LongSupplier count, LongSupplier nanos) {
-        FunctionTimer.builder(name, retain(count), LongSupplier::getAsLong, _ -> nanos.getAsLong(), TimeUnit.NANOSECONDS)
+        FunctionTimer.builder(
+                        name, retain(count), LongSupplier::getAsLong, _ -> nanos.getAsLong(), TimeUnit.NANOSECONDS)
                 .description(description)
                 .register(registry);
     }

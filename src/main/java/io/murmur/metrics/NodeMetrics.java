@@ -100,9 +100,7 @@ public final class NodeMetrics implements AutoCloseable {
                 () -> node.ready().getAsBoolean() ? 1 : 0);
         bindings.gauge("murmur.peers", "Other members of the cluster", asDouble(node.peers()));
         bindings.gauge(
-                "murmur.peers.reachable",
-                "Other members that this node can reach",
-                asDouble(node.peersReachable()));
+                "murmur.peers.reachable", "Other members that this node can reach", asDouble(node.peersReachable()));
         bindings.gauge(
                 "murmur.placement.epoch",
                 "Epoch of the partition map this node uses, 0 while it has none",
@@ -136,7 +134,7 @@ public final class NodeMetrics implements AutoCloseable {
                 "Partitions that differed when an exchange began, counted for each exchange",
                 exchanges::differing);
         String fetched = "Objects fetched from other nodes, because clocks showed that they were missing or "
-        + "because Merkle trees differed";
+                + "because Merkle trees differed";
         bindings.counter(
                 "murmur.exchange.fetched", fetched, new Bindings.Tag("by", "clocks"), exchanges::fetchedByClocks);
         bindings.counter(
@@ -189,8 +187,7 @@ public final class NodeMetrics implements AutoCloseable {
     ///
     /// @param oldestSeconds provides the age of the oldest report about another node
     public void bindGossip(DoubleSupplier oldestSeconds) {
-        bindings.seconds(
-                "murmur.gossip.oldest", "Age of the oldest gossip report about another node", oldestSeconds);
+        bindings.seconds("murmur.gossip.oldest", "Age of the oldest gossip report about another node", oldestSeconds);
     }
 
     /// Registers the age of the last backup.
@@ -217,9 +214,7 @@ public final class NodeMetrics implements AutoCloseable {
                 "Purges deferred because a replica differed or did not reply",
                 purge::deferredSoFar);
         bindings.gauge(
-                "murmur.purge.waiting",
-                "Deleted keys that this node knows of and has yet to purge",
-                purge::waiting);
+                "murmur.purge.waiting", "Deleted keys that this node knows of and has yet to purge", purge::waiting);
     }
 
     /// Registers the metrics of hinted handoff.
@@ -231,9 +226,7 @@ public final class NodeMetrics implements AutoCloseable {
                 "Keys with a value that this node keeps for replicas that could not be reached",
                 asDouble(kept));
         bindings.counter(
-                "murmur.handoff.keys",
-                "Keys that this node handed off to their replicas",
-                handoff::handedOffSoFar);
+                "murmur.handoff.keys", "Keys that this node handed off to their replicas", handoff::handedOffSoFar);
     }
 
     /// Includes the scrub of `raft` and `paxos` rows in the scrub metrics.
@@ -261,7 +254,9 @@ public final class NodeMetrics implements AutoCloseable {
                     "Corrupt rows and segments, counted each time one is found",
                     new Bindings.Tag("kind", kind.name().toLowerCase(Locale.ROOT)),
                     () -> scrub.foundSoFar(kind)
-                            + (kind == Flaw.Kind.OBJECT_UNREADABLE ? (long) statisticOf(consensusScrub, RowScrub::flaws) : 0));
+                            + (kind == Flaw.Kind.OBJECT_UNREADABLE
+                                    ? (long) statisticOf(consensusScrub, RowScrub::flaws)
+                                    : 0));
         }
         bindings.gauge(
                 "murmur.restore.waiting",
@@ -295,9 +290,12 @@ public final class NodeMetrics implements AutoCloseable {
                 "Connections refused because there were too many",
                 server.rejected()::sum);
         String closed = "Connections closed by this node, by reason: garbage (protocol error) or stalled "
-        + "(unread replies or too much memory)";
+                + "(unread replies or too much memory)";
         bindings.counter(
-                "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "garbage"), server.protocolErrors()::sum);
+                "murmur.redis.connections.cut",
+                closed,
+                new Bindings.Tag("reason", "garbage"),
+                server.protocolErrors()::sum);
         bindings.counter(
                 "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "stalled"), server.evicted()::sum);
         bindings.counter("murmur.redis.commands", "Commands received", server.commands()::sum);
@@ -325,12 +323,11 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of TLS certificates.
     ///
     /// @param secondsLeft provides the time until this node's certificate expires
-    /// @param isOutdated tells whether the certificate files have changed while the node still uses the previous ones
+    /// @param isOutdated tells whether the certificate files have changed while the node still uses the previous
+    ///     ones
     public void bindCertificates(DoubleSupplier secondsLeft, BooleanSupplier isOutdated) {
         bindings.seconds(
-                "murmur.tls.expiry",
-                "Time until the first certificate in this node's chain expires",
-                secondsLeft);
+                "murmur.tls.expiry", "Time until the first certificate in this node's chain expires", secondsLeft);
         bindings.gauge(
                 "murmur.tls.outdated",
                 "1 while this node rejects new certificate files and uses the old ones, else 0",
@@ -363,9 +360,7 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.counter("murmur.messages.sent", "Messages in frames sent to other nodes", frames::messagesOut);
         bindings.counter("murmur.frames.sent.bytes", "Bytes of frames sent to other nodes", frames::bytesOut);
         bindings.counter(
-                "murmur.frames.linked",
-                "Frames sent over direct links instead of Pekko remoting",
-                frames::linkedOut);
+                "murmur.frames.linked", "Frames sent over direct links instead of Pekko remoting", frames::linkedOut);
         bindings.counter("murmur.frames.received", "Frames accepted from other nodes", frames::framesIn);
         bindings.counter("murmur.messages.received", "Messages in accepted frames", frames::messagesIn);
         bindings.counter("murmur.frames.received.bytes", "Bytes of accepted frames", frames::bytesIn);
@@ -414,8 +409,7 @@ public final class NodeMetrics implements AutoCloseable {
     /// @param freeBytes provides the free space of the file system
     /// @param reserveBytes provides the free space below which writes are refused
     public void bindDisk(LongSupplier damaged, LongSupplier freeBytes, LongSupplier reserveBytes) {
-        bindings.counter(
-                "murmur.storage.damaged", "Corrupt object and index rows found by reads and writes", damaged);
+        bindings.counter("murmur.storage.damaged", "Corrupt object and index rows found by reads and writes", damaged);
         bindings.bytes("murmur.disk.free", "Free bytes of the file system of the data directory", freeBytes);
         bindings.bytes("murmur.disk.reserve", "Free bytes below which writes are refused", reserveBytes);
     }
@@ -440,7 +434,8 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /// Returns a statistic of the scrub of `raft` and `paxos` rows, or 0 while there are no such namespaces.
-    private static double statisticOf(Supplier<@Nullable RowScrub> consensusScrub, ToDoubleFunction<RowScrub> statistic) {
+    private static double statisticOf(
+            Supplier<@Nullable RowScrub> consensusScrub, ToDoubleFunction<RowScrub> statistic) {
         RowScrub rows = consensusScrub.get();
         return rows == null ? 0 : statistic.applyAsDouble(rows);
     }

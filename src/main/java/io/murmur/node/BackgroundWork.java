@@ -9,6 +9,7 @@ import io.murmur.actor.background.Exchanges;
 import io.murmur.actor.background.Filling;
 import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.Handoffs;
+import io.murmur.actor.background.JobContext;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.Pulls;
 import io.murmur.actor.background.PurgeStatistics;
@@ -16,7 +17,6 @@ import io.murmur.actor.background.Purging;
 import io.murmur.actor.background.Restoring;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.actor.background.Scrubbing;
-import io.murmur.actor.background.JobContext;
 import io.murmur.actor.coordinator.Coordinators;
 import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.replica.TableHoldings;
@@ -105,12 +105,14 @@ final class BackgroundWork {
                 replicas.newOutbox(),
                 replicas.clock());
         DialogueTable dialogues = new DialogueTable(DialogueTable.askerOf(boot, Coordinators.BACKGROUND));
-        Purging purging = new Purging(new PurgeMachine(clusterState, namespaces, purge, dialogues.openPermanent()), purges, node);
-        Restoring restoring =
-                new Restoring(new RestoreMachine(RestoreSettings.of(namespaces), dialogues.openPermanent()), scrub, node);
-        HandoffMachine handoff = new HandoffMachine(replicas.self(), HandoffSettings.of(namespaces), dialogues.openPermanent());
-        var filling =
-                new Filling.Callbacks(catchesUpAll, ties.listener().andThen(exchanges::note), progress -> moves = progress);
+        Purging purging =
+                new Purging(new PurgeMachine(clusterState, namespaces, purge, dialogues.openPermanent()), purges, node);
+        Restoring restoring = new Restoring(
+                new RestoreMachine(RestoreSettings.of(namespaces), dialogues.openPermanent()), scrub, node);
+        HandoffMachine handoff =
+                new HandoffMachine(replicas.self(), HandoffSettings.of(namespaces), dialogues.openPermanent());
+        var filling = new Filling.Callbacks(
+                catchesUpAll, ties.listener().andThen(exchanges::note), progress -> moves = progress);
         var jobs = new BackgroundActor.Jobs(
                 new Exchanges(new ExchangeMachine(clusterState, exchange, dialogues), exchanges, ties, purging, node),
                 new Pulls(
@@ -120,7 +122,11 @@ final class BackgroundWork {
                 purging,
                 new Handoffs(handoff, handoffs, node),
                 new Filling(new FillMachine(exchange, namespaces, dialogues), handoff, filling, node),
-                new Scrubbing(new ScrubMachine(clusterState, scrubSettings, dialogues.openPermanent(), boot), scrub, path.surveys(), node),
+                new Scrubbing(
+                        new ScrubMachine(clusterState, scrubSettings, dialogues.openPermanent(), boot),
+                        scrub,
+                        path.surveys(),
+                        node),
                 restoring,
                 new Audits(AuditSettings.DEFAULT, dialogues, node),
                 new Answers(
@@ -157,7 +163,9 @@ final class BackgroundWork {
         for (NodeId peer : clusterState.peers()) {
             shared.put(
                     peer,
-                    clusterState.sharedWith(peer).stream().mapToInt(Integer::intValue).toArray());
+                    clusterState.sharedWith(peer).stream()
+                            .mapToInt(Integer::intValue)
+                            .toArray());
         }
         return shared;
     }

@@ -171,7 +171,9 @@ final class ClusterTracker implements ClusterView {
         if (reachable && !member.node().equals(self)) {
             LOG.info("{} is reachable", member.name());
         } else if (!reachable && wasKnown) {
-            LOG.warn("{} is unreachable: its heartbeats do not arrive, or it does not receive this node's", member.name());
+            LOG.warn(
+                    "{} is unreachable: its heartbeats do not arrive, or it does not receive this node's",
+                    member.name());
         }
     }
 
@@ -179,7 +181,7 @@ final class ClusterTracker implements ClusterView {
         if (clock.isOff()) {
             LOG.warn(
                     "This node's clock is {} ms {} the clocks of most other nodes. Until the clocks agree, this node"
-                    + " creates no leaderless writes, and other nodes execute the writes of its clients",
+                            + " creates no leaderless writes, and other nodes execute the writes of its clients",
                     Math.abs(clock.leadMillis()),
                     clock.leadMillis() > 0 ? "ahead of" : "behind");
         } else {

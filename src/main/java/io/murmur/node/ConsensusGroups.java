@@ -31,19 +31,19 @@ import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.LookupCommands;
-import io.murmur.shard.hosting.Audits;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
-import io.murmur.shard.hosting.GroupProtocol;
-import io.murmur.shard.context.NodeDisk;
 import io.murmur.shard.Shard;
+import io.murmur.shard.context.NodeDisk;
 import io.murmur.shard.context.ShardDirectory;
 import io.murmur.shard.context.ShardLinks;
 import io.murmur.shard.context.ShardLoop;
 import io.murmur.shard.context.ShardSettings;
-import io.murmur.shard.hosting.ShardStatistics;
-import io.murmur.shard.hosting.ShardDependencies;
 import io.murmur.shard.context.ShardView;
+import io.murmur.shard.hosting.Audits;
+import io.murmur.shard.hosting.GroupProtocol;
+import io.murmur.shard.hosting.ShardDependencies;
+import io.murmur.shard.hosting.ShardStatistics;
 import io.murmur.shard.paxos.PaxosProtocol;
 import io.murmur.shard.paxos.PaxosStatistics;
 import io.murmur.shard.raft.RaftNames;
@@ -168,7 +168,8 @@ final class ConsensusGroups implements AutoCloseable {
 
     /// Switches to the groups of a new plan. The first plan that has groups opens the shard, which reads its files
     /// from disk. Must be called by one thread at a time.
-    void follow(GroupPlan next, NodeSettings settings, DataDirectory data, Dependencies dependencies) throws IOException {
+    void follow(GroupPlan next, NodeSettings settings, DataDirectory data, Dependencies dependencies)
+            throws IOException {
         plan = next;
         Shard opened = shard;
         if (opened != null) {
@@ -251,12 +252,13 @@ final class ConsensusGroups implements AutoCloseable {
         } catch (IOException damaged) {
             if (FileErrors.isDiskFull(damaged)) {
                 throw new IOException(
-                        damaged.getMessage() + ". Free space on the disk of " + partitionsPath + ", and start the node again",
+                        damaged.getMessage() + ". Free space on the disk of " + partitionsPath
+                                + ", and start the node again",
                         damaged);
             }
             throw new IOException(
                     damaged.getMessage() + ". If a majority of the other nodes has intact data, move " + partitionsPath
-                    + " away. This node then fetches its data from the other nodes",
+                            + " away. This node then fetches its data from the other nodes",
                     damaged);
         }
         if (isFirstStart) {
@@ -273,7 +275,10 @@ final class ConsensusGroups implements AutoCloseable {
         CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
         busyLinks = dependencies.busyLinks();
         watch = new ShardWatch(
-                loop, opened::isWaitingForDisk, settings.commands().millis() + STUCK_MARGIN_MILLIS, dependencies.busyLinks());
+                loop,
+                opened::isWaitingForDisk,
+                settings.commands().millis() + STUCK_MARGIN_MILLIS,
+                dependencies.busyLinks());
         data.reclaimer().add(opened::reclaim, opened::hasManyDeletions);
         scrub = rowScrub;
         shard = opened;
@@ -326,8 +331,8 @@ final class ConsensusGroups implements AutoCloseable {
     }
 
     /// Returns the size of the row cache for the configured size of the leaderless cache. A small size is used as it
-    /// is. A large size is reduced, because it was chosen for a machine that has no memory for a second cache of that
-    /// size.
+    /// is. A large size is reduced, because it was chosen for a machine that has no memory for a second cache of
+    /// that size.
     private static long cacheBytesOf(long configured) {
         return Math.min(configured, configured / 2 + EXTRA_CACHE_BYTES);
     }

@@ -20,10 +20,10 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.redis.group.GroupListing;
-import io.murmur.shard.health.CatchUp;
-import io.murmur.shard.hosting.CommitCounts;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.Shard;
+import io.murmur.shard.health.CatchUp;
+import io.murmur.shard.hosting.CommitCounts;
 import io.murmur.shard.hosting.ShardStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.rows.RowScrub;
@@ -82,12 +82,16 @@ final class ConsensusModel implements ReplicationModel {
 
     @Override
     public long durableProgress() {
-        return isProgressReported() ? groups.queryShard(shard -> shard.progress().synced(), 0L) : 0;
+        return isProgressReported()
+                ? groups.queryShard(shard -> shard.progress().synced(), 0L)
+                : 0;
     }
 
     @Override
     public long openedProgress() {
-        return isProgressReported() ? groups.queryShard(shard -> shard.progress().opened(), 0L) : 0;
+        return isProgressReported()
+                ? groups.queryShard(shard -> shard.progress().opened(), 0L)
+                : 0;
     }
 
     private static boolean isProgressReported() {
@@ -184,11 +188,13 @@ final class ConsensusModel implements ReplicationModel {
             return CompletableFuture.completedFuture(new NodeView.AuditResult(AuditReport.EMPTY, List.of(), 0, 0));
         }
         long begunNanos = System.nanoTime();
-        List<GroupId> groupIds =
-                partitions.stream().flatMap(partition -> plan.at(partition).stream()).toList();
+        List<GroupId> groupIds = partitions.stream()
+                .flatMap(partition -> plan.at(partition).stream())
+                .toList();
         return groups.compare(groupIds, checksRows, ticket).thenApply(found -> {
             List<NodeView.ConsensusPartition> led = found.stream()
-                    .map(one -> new NodeView.ConsensusPartition(plan.namespaceOf(one.group()), plan.homeOf(one.group()), one))
+                    .map(one -> new NodeView.ConsensusPartition(
+                            plan.namespaceOf(one.group()), plan.homeOf(one.group()), one))
                     .toList();
             return new NodeView.AuditResult(AuditReport.EMPTY, led, (System.nanoTime() - begunNanos) / 1e9, 0);
         });
@@ -198,7 +204,8 @@ final class ConsensusModel implements ReplicationModel {
     public CompletionStage<NodeView.KeyState> explain(Key key, Set<NodeId> unreachable, boolean isLocal) {
         GroupPlan plan = groups.plan();
         GroupId group = Objects.requireNonNull(plan.groupOf(key));
-        return groups.explain(group, key, isLocal).thenApply(shown -> new NodeView.ConsensusKey(plan.homeOf(group), shown));
+        return groups.explain(group, key, isLocal)
+                .thenApply(shown -> new NodeView.ConsensusKey(plan.homeOf(group), shown));
     }
 
     @Override
@@ -229,7 +236,9 @@ final class ConsensusModel implements ReplicationModel {
             return null;
         }
         Map<String, Integer> leads = new TreeMap<>();
-        statistics.groupsLedHere().forEach(group -> leads.merge(plan.namespaceOf(group).name(), 1, Integer::sum));
+        statistics
+                .groupsLedHere()
+                .forEach(group -> leads.merge(plan.namespaceOf(group).name(), 1, Integer::sum));
         Map<String, Map<String, Integer>> leaders = new TreeMap<>();
         statistics
                 .leaders()

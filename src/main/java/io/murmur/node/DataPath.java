@@ -191,7 +191,8 @@ final class DataPath {
         for (int index = 0; index < coordinators.count(); index++) {
             NodeGuardian.start(guardian, coordinator(index, boot), "coordinator-" + index, Props.empty());
         }
-        NodeGuardian.start(guardian, GossipActor.create(gossipActorDependencies(boot), gossip), "gossip", Props.empty());
+        NodeGuardian.start(
+                guardian, GossipActor.create(gossipActorDependencies(boot), gossip), "gossip", Props.empty());
         return recovered;
     }
 

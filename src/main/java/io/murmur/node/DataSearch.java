@@ -41,8 +41,9 @@ public final class DataSearch {
         }
         if (DataDirectory.isIn(path)) {
             throw new BadSettings(List.of("murmur.node.data is a relative path and means " + path
-            + ", but earlier versions looked in " + former + ", and both directories contain data; configure the"
-            + " absolute path of the right one"));
+                    + ", but earlier versions looked in " + former
+                    + ", and both directories contain data; configure the"
+                    + " absolute path of the right one"));
         }
         createLink(path, former);
         return former;
@@ -54,7 +55,7 @@ public final class DataSearch {
 
     private static void createLink(Path path, Path former) {
         String advice = "murmur.node.data means {}. This node uses the data in {} instead, where earlier versions"
-        + " looked for it; ";
+                + " looked for it; ";
         try {
             // The link may replace an empty directory. If the directory has content, the deletion fails and no link
             // is created.
@@ -66,7 +67,9 @@ public final class DataSearch {
             LOG.warn(advice + "a symbolic link to that directory was created", path, former);
         } catch (IOException | UnsupportedOperationException failed) {
             LOG.warn(
-                    advice + "write that path into the configuration, or a start from another directory will not find it",
+                    advice
+                            + "write that path into the configuration, or a start from another directory will not find"
+                            + " it",
                     path,
                     former);
         }

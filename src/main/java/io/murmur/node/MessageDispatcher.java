@@ -87,10 +87,12 @@ record MessageDispatcher(
                         new CoordinatorInput.Replied(from, reply, serviceTime(timing)), reply.correlation());
             case PeerMessage.Forward forward ->
                 coordinators.deliver(
-                        new CoordinatorInput.PeerMessageReceived(from, forward, serviceTime(timing)), forward.operation());
+                        new CoordinatorInput.PeerMessageReceived(from, forward, serviceTime(timing)),
+                        forward.operation());
             case PeerMessage.Forwarded result ->
                 coordinators.deliver(
-                        new CoordinatorInput.PeerMessageReceived(from, result, serviceTime(timing)), result.correlation());
+                        new CoordinatorInput.PeerMessageReceived(from, result, serviceTime(timing)),
+                        result.correlation());
             case ChunkMessage chunk -> transfers.offer(new TransferActor.Command.TakeChunk(from, chunk));
             case ReplicaNotice.VoidFound(var gap) -> coordinators.deliverToAny(new CoordinatorInput.VoidFound(gap));
             case ReplicaNotice.KeyExpired(var key) -> {

@@ -124,7 +124,9 @@ public final class MurmurNode implements AutoCloseable {
         NodeTls nodeTls = NodeTls.of(settings.tls().nodes(), settings.cluster().hosts(), certificates);
         metrics.bindNodeTls(nodeTls == null ? Map.of() : nodeTls.refused());
         this.system = ActorSystem.create(
-                NodeGuardian.create(this::haltOnFailure), PekkoSettings.SYSTEM_NAME, PekkoTls.setup(settings.pekko(), nodeTls));
+                NodeGuardian.create(this::haltOnFailure),
+                PekkoSettings.SYSTEM_NAME,
+                PekkoTls.setup(settings.pekko(), nodeTls));
         CertificateWatch certificateWatch =
                 CertificateWatch.start(certificates, settings.tls().expiryWarning(), system, metrics);
         StorageExtension.of(system.classicSystem())
@@ -153,8 +155,8 @@ public final class MurmurNode implements AutoCloseable {
         OpenFiles.Allowance files = OpenFiles.Allowance.own();
         if (files.free() < OpenFiles.FREE_MIN) {
             throw new StartRefused("this process may have " + files.limit() + " files open, but a node needs at least "
-            + (files.open() + OpenFiles.FREE_MIN)
-            + ". Raise the limit (ulimit -n, LimitNOFILE of systemd)");
+                    + (files.open() + OpenFiles.FREE_MIN)
+                    + ". Raise the limit (ulimit -n, LimitNOFILE of systemd)");
         }
         return start(settings.within(files), acceptLoss, new Fatal());
     }
@@ -284,9 +286,9 @@ public final class MurmurNode implements AutoCloseable {
             when settings.cluster().terms().members().size() == 1 ->
                 waiting.waitFor(
                         "listening for members of an existing cluster; this node forms a new cluster if no member"
-                        + " contacts it for murmur.formation.founder-wait. A connection that TLS refuses also counts"
-                        + " as contact. In that case, list the other members in murmur.cluster.nodes, or stop the"
-                        + " nodes that are trying to join",
+                                + " contacts it for murmur.formation.founder-wait. A connection that TLS refuses also"
+                                + " counts as contact. In that case, list the other members in murmur.cluster.nodes, or"
+                                + " stop the nodes that are trying to join",
                         List.of());
             case BootstrapStatus.WaitingFor(var names) ->
                 waiting.waitFor(
@@ -359,7 +361,7 @@ public final class MurmurNode implements AutoCloseable {
         life.become(
                 NodeView.State.RECOVERING,
                 "its replicas are loaded; waiting for contact with " + listed(running)
-                + ", where a process is listening but heartbeats do not get through in both directions");
+                        + ", where a process is listening but heartbeats do not get through in both directions");
     }
 
     private static String listed(List<InetSocketAddress> members) {
@@ -378,7 +380,7 @@ public final class MurmurNode implements AutoCloseable {
         }
         fatal.accept(
                 message + ". Start this node once with --accept-loss. It then fetches the data of the other nodes, and"
-                + " drops the keys that they have deleted");
+                        + " drops the keys that they have deleted");
     }
 
     /// Stops the node so that it is restarted. This happens when its data directory has taken over the identity of

@@ -219,7 +219,9 @@ final class NodeActors {
         HeartbeatDispatcher greetings = new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs::receive);
         heartbeats = greetings;
         listen(() -> new FrameIntake(
-                new FrameIntake.Routes(localIdentity, exchange, greetings, statistics), newOutbox(), settings.frames()));
+                new FrameIntake.Routes(localIdentity, exchange, greetings, statistics),
+                newOutbox(),
+                settings.frames()));
         if (links != null) {
             links.whenBroken(() -> onFailure.accept("it has stopped listening for links from other nodes"));
         }
@@ -311,7 +313,7 @@ final class NodeActors {
             LOG.error("The data directory could not be marked as an outdated copy: {}", failed.getMessage());
         }
         fatal.accept(message + ". Restore the newer data directory, or start this node with --accept-loss to continue"
-        + " with the remaining data");
+                + " with the remaining data");
     }
 
     /// Starts to exchange heartbeats with the other members.
@@ -343,7 +345,10 @@ final class NodeActors {
                 formed,
                 endpoints,
                 peerProgressFile.read(),
-                new MembershipLimits(membershipSettings.heartbeatMillis(), membershipSettings.unreachableMillis(), membershipSettings.clockGuardMillis()));
+                new MembershipLimits(
+                        membershipSettings.heartbeatMillis(),
+                        membershipSettings.unreachableMillis(),
+                        membershipSettings.clockGuardMillis()));
         greeter.attachFeatureLevel(features);
         DuplicateNodes watch = watchForDuplicates(known, plainPorts);
         var stuck = new StuckConnections(system);

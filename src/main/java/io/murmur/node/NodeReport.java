@@ -59,8 +59,8 @@ final class NodeReport implements NodeView {
     /// The description of a node that has reached no other node since its start. It continues a sentence whose
     /// subject is the node.
     static final String UNCONFIRMED = "does not serve from its own replicas until another node has confirmed that no"
-    + " copy of it is running; start another node, or set murmur.membership.start-alone = on if all other"
-    + " nodes will stay down";
+            + " copy of it is running; start another node, or set murmur.membership.start-alone = on if all other"
+            + " nodes will stay down";
 
     /// The sources of the report that exist only once the node is a member of its cluster.
     ///
@@ -325,7 +325,9 @@ final class NodeReport implements NodeView {
     @Override
     public List<Member> members() {
         Membership now = inCluster;
-        return now == null ? configuredMembers() : now.tracker().describe(now.addresses().get());
+        return now == null
+                ? configuredMembers()
+                : now.tracker().describe(now.addresses().get());
     }
 
     /// Returns the configured nodes. Before the cluster is formed, the configuration is the only information about

@@ -125,7 +125,8 @@ final class NodeTopology implements TopologyView {
 
     private Topology.Groups groupsAt(int namespaceIndex, GroupPlan plan) {
         Namespace namespace = plan.namespaces().get(namespaceIndex);
-        List<GroupId> groups = namespace.kind() instanceof NamespaceKind.Raft ? plan.groupsAt(namespaceIndex) : List.of();
+        List<GroupId> groups =
+                namespace.kind() instanceof NamespaceKind.Raft ? plan.groupsAt(namespaceIndex) : List.of();
         return new Topology.Groups(
                 namespace,
                 groups.stream().map(group -> candidatesOf(group, plan)).toList());

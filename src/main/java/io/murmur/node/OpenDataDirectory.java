@@ -44,7 +44,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
                     new SecureRandom(),
                     failure -> fatal.accept(
                             "a write to the data directory failed, and the state of the disk is unknown until the log"
-                            + " has been read again: " + failure.getMessage()));
+                                    + " has been read again: " + failure.getMessage()));
             return switch (opening) {
                 case Opening.Refused(_, var message) ->
                     throw new StartRefused(AcceptLossFile.addTo(message, found));
@@ -86,7 +86,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
                 opened.fresh() ? "new" : opened.clean() ? "stopped cleanly" : "was not stopped cleanly, recovering");
         if (dataDirectory.isRebuilding()) {
             LOG.warn("This data directory lost data: until it is rebuilt, this node stores writes, but neither"
-            + " acknowledges them nor answers reads");
+                    + " acknowledges them nor answers reads");
         }
         return new OpenDataDirectory(dataDirectory, opened.clean(), lanes);
     }

@@ -60,7 +60,7 @@ final class RebuildWatch implements AutoCloseable {
         try {
             dataDirectory.finishRebuilding();
             LOG.info("This data directory has been rebuilt from the other replicas: this node serves reads and"
-            + " acknowledges writes again");
+                    + " acknowledges writes again");
         } catch (IOException failed) {
             LOG.error("The data directory has been rebuilt, but this could not be recorded: {}", failed.getMessage());
             RETRY_DELAY.execute(this::watch);

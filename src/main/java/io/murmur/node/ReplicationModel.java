@@ -91,7 +91,8 @@ interface ReplicationModel extends AutoCloseable {
     /// Compares the replicas of the given partitions. See [NodeView#verify].
     ///
     /// @param unreachable the unreachable nodes, which are not asked
-    CompletionStage<NodeView.AuditResult> verify(List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable);
+    CompletionStage<NodeView.AuditResult> verify(
+            List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable);
 
     /// Collects the state of a key from all its replicas. The key must be in a namespace that this model
     /// [stores][#stores].
@@ -118,7 +119,10 @@ interface ReplicationModel extends AutoCloseable {
     /// @param storedBytes the approximate disk space that the rows use
     /// @param groups the state of the Raft and Paxos groups, or null if there are no groups
     record Status(
-            NodeStatus.Keys keys, long storedBytes, NodeStatus.Integrity integrity, NodeStatus.@Nullable ConsensusPartitions groups) {
+            NodeStatus.Keys keys,
+            long storedBytes,
+            NodeStatus.Integrity integrity,
+            NodeStatus.@Nullable ConsensusPartitions groups) {
 
         Status plus(Status other) {
             NodeStatus.Integrity theirs = other.integrity;

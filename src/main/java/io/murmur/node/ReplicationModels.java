@@ -107,7 +107,8 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
     }
 
     /// Verifies the partitions in all models concurrently.
-    CompletionStage<NodeView.AuditResult> verify(List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable) {
+    CompletionStage<NodeView.AuditResult> verify(
+            List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable) {
         return all.stream()
                 .map(model -> model.verify(partitions, checksRows, ticket, unreachable))
                 .reduce((one, other) -> one.thenCombine(other, NodeView.AuditResult::plus))

@@ -7,9 +7,9 @@ import io.murmur.actor.background.OutageWatch;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.gossip.GossipView;
 import io.murmur.actor.membership.StartsFile;
+import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.replica.ReplicaGate;
 import io.murmur.actor.replica.ReplicaStatistics;
-import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.message.Introduction;
@@ -169,7 +169,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.tracker = actors.track(formed, cluster, gossip, clock);
         this.broker = openBroker();
         this.tracking = openTracking();
-        this.consensus = new ConsensusGroups(ConsensusModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
+        this.consensus =
+                new ConsensusGroups(ConsensusModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
         var consensusDependencies = new ConsensusGroups.Dependencies(
                 new Outbox(actors.ways(), settings.frames()),
                 new BusyLinks(
@@ -203,11 +204,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         () -> report.disk().freeBytes()));
         formed.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
         this.leaderless = new LeaderlessModel(data, cluster, path, replicas);
-        this.models =
-                new ReplicationModels(List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, cluster)));
+        this.models = new ReplicationModels(
+                List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, cluster)));
         this.rebuilding = new RebuildWatch(data, models, this::knowsEpoch, this::hasWaitedForMembers);
         this.unmeasuredOperations = models.operations();
-        this.operations = new MeasuredOperations(unmeasuredOperations, metrics.operations(), metrics.delays(), System::nanoTime);
+        this.operations =
+                new MeasuredOperations(unmeasuredOperations, metrics.operations(), metrics.delays(), System::nanoTime);
         this.search = new PrefixSearch(
                 unmeasuredOperations,
                 cluster,
@@ -224,8 +226,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// Returns whether this node can be sure that it knows the latest epoch.
     ///
     /// An outdated copy of a data directory may have an old partition map, according to which it lacks no data. A
-    /// member confirms a start only if it knows no later epoch, and a majority of the members cannot all have missed
-    /// an epoch.
+    /// member confirms a start only if it knows no later epoch, and a majority of the members cannot all have
+    /// missed an epoch.
     private boolean knowsEpoch() {
         List<NodeId> nodes = formed.nodes();
         return nodes.size() == 1
@@ -418,7 +420,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         new ReadinessGate(membershipSettings.unreachableMillis(), membershipSettings.heartbeatMillis())
                 .await(
                         () -> new ReadinessGate.View(
-                                departure.hasBegun() ? List.of() : unreachableAddresses(), report.partitionsWithoutWriteQuorum() == 0),
+                                departure.hasBegun() ? List.of() : unreachableAddresses(),
+                                report.partitionsWithoutWriteQuorum() == 0),
                         waiting);
         prepareUsers();
         if (!departure.hasBegun()) {
@@ -568,7 +571,11 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     private RecoveryHandler recoveryOrder() {
         var check = new ServiceCheck(
-                epochs, cluster, cluster, unmeasuredOperations, () -> report.readiness().isReady());
+                epochs,
+                cluster,
+                cluster,
+                unmeasuredOperations,
+                () -> report.readiness().isReady());
         return new RecoveryHandler(
                 () -> formed, recoveries, tracker::members, models::newestWrite, models::sourcesOfRebuild, check);
     }

@@ -79,8 +79,8 @@ public final class Broker {
 
     /// Creates a subscriber without subscriptions. Must be called on the event loop of its connection.
     public synchronized Subscriber subscriber(Subscriber.Outlet outlet) {
-        FanOut fanOut =
-                fanOuts.computeIfAbsent(outlet.loop(), eventLoop -> new FanOut(eventLoop, settings.unreadBytesMax(), statistics));
+        FanOut fanOut = fanOuts.computeIfAbsent(
+                outlet.loop(), eventLoop -> new FanOut(eventLoop, settings.unreadBytesMax(), statistics));
         Subscriber subscriber = new Subscriber(this, fanOut, outlet);
         fanOut.add(subscriber);
         return subscriber;
@@ -95,9 +95,8 @@ public final class Broker {
         long bytes = subscriptionBytes
                 + delta * topics.stream().mapToLong(Topic::weight).sum();
         if (bytes > settings.subscriptionBytesMax()) {
-            throw new RejectedExecutionException(
-                    "this node has reached its memory limit for subscriptions"
- + " (murmur.redis.pubsub.subscription-bytes-max); not executed");
+            throw new RejectedExecutionException("this node has reached its memory limit for subscriptions"
+                    + " (murmur.redis.pubsub.subscription-bytes-max); not executed");
         }
         subscriptionBytes = bytes;
         statistics.subscriptions().add((long) delta * topics.size());

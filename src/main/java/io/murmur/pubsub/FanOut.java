@@ -92,8 +92,9 @@ final class FanOut {
                 overrun.remove(topic);
                 visitAll(
                         topic,
-                        subscriber ->
-                                subscriber.outlet().disconnect("its messages came faster than this node could send them"));
+                        subscriber -> subscriber
+                                .outlet()
+                                .disconnect("its messages came faster than this node could send them"));
             });
         }
     }

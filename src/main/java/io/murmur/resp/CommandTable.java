@@ -96,7 +96,7 @@ public final class CommandTable {
         int numbers = fixed + (hasFurther ? 2 : 0);
         if (numbers == 0 || words.size() < numbers) {
             throw new IllegalArgumentException(
-            "key positions must be three numbers, or say which argument has the number of keys");
+                    "key positions must be three numbers, or say which argument has the number of keys");
         }
         List<KeyPositions.Use> uses = new ArrayList<>();
         for (String word : words.subList(numbers, words.size())) {

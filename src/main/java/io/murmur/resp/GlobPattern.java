@@ -27,8 +27,8 @@ public final class GlobPattern {
     /// After a mismatch, the algorithm backtracks only to the last `*`. Every earlier `*` has already matched the
     /// shortest text that works.
     ///
-    /// @param work receives the number of steps periodically during a long match, and may abort the match by throwing
-    ///     an exception
+    /// @param work receives the number of steps periodically during a long match, and may abort the match by
+    ///     throwing an exception
     public boolean matches(byte[] text, LongConsumer work) {
         long steps = 0;
         int at = 0;

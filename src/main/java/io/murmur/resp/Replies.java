@@ -11,9 +11,9 @@ public final class Replies {
     public static final Reply NULL_ARRAY = new Reply.NullArray();
     public static final Reply EMPTY = new Reply.Array(List.of());
     public static final Reply ZERO = new Reply.Int(0);
-    public static final Reply DATABASES_OFF = Reply.error(
-            "DB index is out of range: this cluster has only database 0 until its operator"
- + " enables the others (murmur databases)");
+    public static final Reply DATABASES_OFF =
+            Reply.error("DB index is out of range: this cluster has only database 0 until its operator"
+                    + " enables the others (murmur databases)");
 
     private static final int OVERHEAD_BYTES = 32;
 

@@ -86,7 +86,8 @@ public final class RequestDecoder {
 
     /// Returns the number of bytes that the decoder holds for an incomplete request.
     public long heldBytes() {
-        return lineLength + (skipping ? 0 : Request.weightOf(requestBytes, completeArguments) + argument.length - argumentRead);
+        return lineLength
+                + (skipping ? 0 : Request.weightOf(requestBytes, completeArguments) + argument.length - argumentRead);
     }
 
     /// Performs one step of the state machine. Returns null if the step has no result for the caller.

@@ -1,5 +1,7 @@
 package io.murmur.shard;
 
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.machine.Invariant;
 import io.murmur.shard.context.ShardLoop;
 import io.murmur.shard.hosting.Arrivals;
 import io.murmur.shard.hosting.Batch;
@@ -8,8 +10,6 @@ import io.murmur.shard.hosting.GroupTable;
 import io.murmur.shard.hosting.Peers;
 import io.murmur.shard.hosting.ShardFiles;
 import io.murmur.shard.hosting.ShardThread;
-import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.machine.Invariant;
 
 /// Drives the shard's batches, which implement group commit. All messages that arrive before the thread becomes idle
 /// form one batch. For each batch, this class:

@@ -1,12 +1,12 @@
 package io.murmur.shard;
 
-import io.murmur.shard.context.ShardClients;
-import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.LookupTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.shard.context.ShardClients;
 import java.util.ArrayDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;

@@ -1,5 +1,21 @@
 package io.murmur.shard;
 
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.commit.Coordinator;
+import io.murmur.consensus.commit.Resolution;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.CrossGroup;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.TransactionId;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.engine.Engine;
+import io.murmur.machine.Budget;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.resp.Request;
 import io.murmur.shard.context.ShardClients;
 import io.murmur.shard.context.ShardDisk;
 import io.murmur.shard.context.ShardSettings;
@@ -25,22 +41,6 @@ import io.murmur.shard.hosting.ShardStatistics;
 import io.murmur.shard.hosting.ShardThread;
 import io.murmur.shard.peers.Detours;
 import io.murmur.shard.peers.DiskStates;
-import io.murmur.bytes.MalformedBytes;
-import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.commit.Coordinator;
-import io.murmur.consensus.commit.Resolution;
-import io.murmur.consensus.group.state.Caller;
-import io.murmur.consensus.group.message.CrossGroup;
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.caller.GroupRequest;
-import io.murmur.consensus.group.caller.Served;
-import io.murmur.consensus.group.message.TransactionId;
-import io.murmur.engine.Engine;
-import io.murmur.machine.Budget;
-import io.murmur.machine.NodeId;
-import io.murmur.machine.Now;
-import io.murmur.machine.Safeguard;
-import io.murmur.resp.Request;
 import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
@@ -154,8 +154,8 @@ public final class Shard implements AutoCloseable {
 
     /// Sends a client's request to a group. The reply goes to [ShardClients].
     ///
-    /// The request goes to the group's caller, which sends it to the leader or proposer. Only a request with keys in
-    /// several groups goes to the transaction coordinator instead.
+    /// The request goes to the group's caller, which sends it to the leader or proposer. Only a request with keys
+    /// in several groups goes to the transaction coordinator instead.
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
         if (request.operation() instanceof CrossGroup across) {
             if (across.groups().stream().allMatch(participant -> admits(participant, request))) {

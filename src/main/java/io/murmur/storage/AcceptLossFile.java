@@ -33,8 +33,9 @@ public final class AcceptLossFile {
     /// Appends a hint about this file to a message that recommends the flag. Returns other messages unchanged.
     public static String addTo(String message, Path directory) {
         return message.contains(FLAG)
-                ? message + (message.endsWith(".") ? "" : ".") + " If a service manager starts the node, create the file "
-                        + directory.resolve(NAME) + " instead of giving " + FLAG + ": it applies to one start."
+                ? message + (message.endsWith(".") ? "" : ".")
+                        + " If a service manager starts the node, create the file " + directory.resolve(NAME)
+                        + " instead of giving " + FLAG + ": it applies to one start."
                 : message;
     }
 }

@@ -69,7 +69,8 @@ final class DataDirectoryOpener {
     /// The marker file that exists if other nodes know a later state of this data directory.
     private final Path oldCopy;
 
-    DataDirectoryOpener(Path directory, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> fatal) {
+    DataDirectoryOpener(
+            Path directory, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> fatal) {
         this.directory = directory;
         this.databaseDirectory = directory.resolve(DataDirectory.DATABASE);
         this.newDatabaseDirectory = directory.resolve("db.new");
@@ -162,7 +163,7 @@ final class DataDirectoryOpener {
 
     private String restoredCopyMessage(Identity identity) {
         return "the data directory " + directory + " is a copy of node " + identity.node()
-        + ", and lacks the writes that the node made after the copy";
+                + ", and lacks the writes that the node made after the copy";
     }
 
     private boolean hasDatabase() {
@@ -170,8 +171,8 @@ final class DataDirectoryOpener {
     }
 
     /// Creates the database in a temporary directory, writes the identity file, and then moves the database into
-    /// place. If the process dies at any step, the next start continues or begins again. An unfinished data directory
-    /// is thus never mistaken for one that lost data.
+    /// place. If the process dies at any step, the next start continues or begins again. An unfinished data
+    /// directory is thus never mistaken for one that lost data.
     private Opening openBlank(FileChannel lock) throws IOException {
         Directories.delete(newDatabaseDirectory);
         Identity identity = new Identity(

@@ -40,7 +40,8 @@ final class DiskSpace implements AutoCloseable {
         this.watcher = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("murmur-disk-space").daemon(true).factory());
         checkFreeSpace();
-        var _ = watcher.scheduleWithFixedDelay(this::checkFreeSpace, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = watcher.scheduleWithFixedDelay(
+                this::checkFreeSpace, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void checkFreeSpace() {
@@ -55,7 +56,9 @@ final class DiskSpace implements AutoCloseable {
                         directory,
                         usable < 0 ? "an unknown amount of space" : usable / MIB + " MiB",
                         reserveBytes / MIB);
-            case ENDED -> LOG.info("The disk of {} has enough space again ({} MiB): writes are accepted", directory, usable / MIB);
+            case ENDED ->
+                LOG.info(
+                        "The disk of {} has enough space again ({} MiB): writes are accepted", directory, usable / MIB);
         }
     }
 
@@ -70,7 +73,9 @@ final class DiskSpace implements AutoCloseable {
     /// Queries the file system, and returns how the free space compares with the reserve.
     FreeSpace room() {
         long usable = usableBytes();
-        return usable > reserveBytes ? FreeSpace.ENOUGH : usable > reserveBytes / 4 ? FreeSpace.RESERVE : FreeSpace.NONE;
+        return usable > reserveBytes
+                ? FreeSpace.ENOUGH
+                : usable > reserveBytes / 4 ? FreeSpace.RESERVE : FreeSpace.NONE;
     }
 
     boolean hasRoom() {

@@ -23,8 +23,7 @@ public final class LayoutFile {
     private static final String NAME = "layout";
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'L', 'A'};
     private static final int FORMAT = 1;
-    private static final String RESTORE =
-            ". Restore it from a copy; or move it away, too, and " + Remedy.REFILL + ".";
+    private static final String RESTORE = ". Restore it from a copy; or move it away, too, and " + Remedy.REFILL + ".";
 
     private LayoutFile() {}
 
@@ -64,7 +63,8 @@ public final class LayoutFile {
         }
     }
 
-    private static Verdict initialize(DataDirectory dataDirectory, DurableFile file, int configured) throws IOException {
+    private static Verdict initialize(DataDirectory dataDirectory, DurableFile file, int configured)
+            throws IOException {
         if (hasJournals(dataDirectory)) {
             return new Verdict.Refused("the data directory " + dataDirectory.folder() + " has journals, but its file "
                     + NAME + ", which records the number of lanes, is missing" + RESTORE);

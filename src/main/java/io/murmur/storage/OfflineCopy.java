@@ -70,8 +70,8 @@ public final class OfflineCopy {
 
     /// Copies `dataDirectory` to `target`. The node must be stopped, and its data directory is not changed.
     ///
-    /// `target` must not exist, be empty, or hold an interrupted copy. The copied files are deleted if copying fails
-    /// or the copy turns out to be damaged.
+    /// `target` must not exist, be empty, or hold an interrupted copy. The copied files are deleted if copying
+    /// fails or the copy turns out to be damaged.
     ///
     /// @throws IOException if the disk has too little space, or a file cannot be read or written
     public static Outcome copy(Path dataDirectory, Path target) throws IOException {
@@ -98,7 +98,7 @@ public final class OfflineCopy {
         }
         if (to.startsWith(from) || from.startsWith(to)) {
             return "the copy " + to + " and the data directory " + from + " must not contain each other."
-            + " Name a directory elsewhere.";
+                    + " Name a directory elsewhere.";
         }
         if (Files.exists(to) && (!Files.isDirectory(to) || !(isEmpty(to) || isInterruptedCopy(to)))) {
             return to + " is not empty. Name a directory that does not exist yet, or an empty one.";
@@ -221,7 +221,7 @@ public final class OfflineCopy {
             }
             case Outcome.Refused(String reason) ->
                 new Outcome.Refused("the data directory " + from + " cannot be copied: " + reason + ". To repair it, "
-                + Remedy.REFILL + "; or restore an older copy.");
+                        + Remedy.REFILL + "; or restore an older copy.");
         };
     }
 

@@ -79,8 +79,8 @@ public final class SnapshotStore {
     /// Returns the newest intact snapshot within the bounds, or empty if there is none.
     ///
     /// A damaged snapshot is skipped if the journal still holds every event after the older snapshot that is used
-    /// instead. Otherwise the future fails with a [StorageFailure], because a replay with a gap would produce a wrong
-    /// state.
+    /// instead. Otherwise the future fails with a [StorageFailure], because a replay with a gap would produce a
+    /// wrong state.
     public CompletableFuture<Optional<Stored>> newest(String persistenceId, Bounds bounds) {
         List<Stored> found = new ArrayList<>(1);
         return dataDirectory

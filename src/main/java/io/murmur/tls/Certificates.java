@@ -112,7 +112,9 @@ public final class Certificates {
     }
 
     private List<Flaw> flawsOf(LoadedFiles current, Instant now) {
-        return current.own() == null ? List.of() : new OwnCertificate(files, current.own(), current.trust()).flaws(check, now);
+        return current.own() == null
+                ? List.of()
+                : new OwnCertificate(files, current.own(), current.trust()).flaws(check, now);
     }
 
     /// Rereads the files. Uses changed files unless they introduce a new problem.

@@ -119,7 +119,8 @@ final class EncryptedKey {
     ///
     /// @param dekInfo the block's `DEK-Info` header, which has the cipher and the initialization vector
     /// @throws GeneralSecurityException if the password is wrong or the cipher is unknown
-    static byte[] decryptTraditional(String dekInfo, byte[] encrypted, String password) throws GeneralSecurityException {
+    static byte[] decryptTraditional(String dekInfo, byte[] encrypted, String password)
+            throws GeneralSecurityException {
         String[] parts = dekInfo.strip().split(",", 2);
         CipherKind cipher = switch (parts[0].strip().toUpperCase(Locale.ROOT)) {
             case "DES-EDE3-CBC" -> CipherKind.TRIPLE_DES;

@@ -27,7 +27,7 @@ public final class HandshakeFailure {
             case SSLException reason
             when "Unexpected exception".equals(reason.getMessage()) ->
                 "it aborted the TLS handshake; does it trust the authority that signed the"
- + " certificate of this node?";
+                        + " certificate of this node?";
             case SSLException reason ->
                 CLASS_NAMES.matcher(String.valueOf(reason.getMessage())).replaceAll("");
             default -> null;

@@ -76,7 +76,8 @@ final class KeyReader {
                 return new OwnKey(key, chain(certificate, certificates));
             }
         }
-        throw new IOException(file + " does not match the certificate: it is the key of another certificate, or damaged");
+        throw new IOException(
+                file + " does not match the certificate: it is the key of another certificate, or damaged");
     }
 
     /// Returns the first key in a file, decrypted. Its format is PKCS#8 (RFC 5958), PKCS#1 (RFC 8017) or SEC 1 (RFC
@@ -109,7 +110,9 @@ final class KeyReader {
             throw new IOException(file + " has a damaged private key", damaged);
         }
         if (isStore) {
-            throw new IOException(file + " is a PKCS#12 store; extract the key with: openssl pkcs12 -nocerts -nodes -in " + file + " -out NEW, and the certificates with -nokeys instead of -nocerts");
+            throw new IOException(
+                    file + " is a PKCS#12 store; extract the key with: openssl pkcs12 -nocerts -nodes -in " + file
+                            + " -out NEW, and the certificates with -nokeys instead of -nocerts");
         }
         return first.tag() == DerElement.SEQUENCE;
     }

@@ -53,7 +53,8 @@ public record Address(String host, int port) {
     public static Address parse(String text) {
         try {
             URI uri = new URI("http://" + text);
-            boolean hasOnlyHostAndPort = uri.getUserInfo() == null && uri.getRawPath().isEmpty() && uri.getRawQuery() == null;
+            boolean hasOnlyHostAndPort =
+                    uri.getUserInfo() == null && uri.getRawPath().isEmpty() && uri.getRawQuery() == null;
             if (hasOnlyHostAndPort && uri.getHost() != null && uri.getPort() > 0 && uri.getPort() <= PORT_MAX) {
                 return new Address(uri.getHost(), uri.getPort());
             }

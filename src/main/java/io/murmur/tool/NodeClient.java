@@ -1,8 +1,8 @@
 package io.murmur.tool;
 
-import io.murmur.tool.redis.RedisLogin;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
+import io.murmur.tool.redis.RedisLogin;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;

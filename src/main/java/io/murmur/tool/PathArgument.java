@@ -20,9 +20,8 @@ public final class PathArgument {
         try {
             return Path.of(text);
         } catch (InvalidPathException unusable) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a valid path in the current locale;"
-                            + " run the command with LC_ALL=C.UTF-8");
+            throw new IllegalArgumentException("\"" + text + "\" is not a valid path in the current locale;"
+                    + " run the command with LC_ALL=C.UTF-8");
         }
     }
 }

@@ -68,7 +68,10 @@ public final class FrameDecoder {
         try {
             int flags = in.u8();
             if ((flags & ~FrameHeader.FLAGS_KNOWN) != 0) {
-                return new Dropped(DropReason.NEWER_FORMAT, null, "a frame has flags " + flags + ", which this version does not know");
+                return new Dropped(
+                        DropReason.NEWER_FORMAT,
+                        null,
+                        "a frame has flags " + flags + ", which this version does not know");
             }
             int sections = in.i32();
             header = FrameHeader.readFrom(in, flags);
@@ -89,7 +92,8 @@ public final class FrameDecoder {
         }
         int format = bytes[0] & 0xFF;
         if (format > FrameEncoder.FORMAT) {
-            return new Dropped(DropReason.NEWER_FORMAT, null, "frames of format " + format + " are not known to this version");
+            return new Dropped(
+                    DropReason.NEWER_FORMAT, null, "frames of format " + format + " are not known to this version");
         }
         if (length > limits.frameBytesMax()) {
             return overLimit(null, length + " bytes", limits.frameBytesMax());

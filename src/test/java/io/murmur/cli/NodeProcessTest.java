@@ -3,8 +3,8 @@ package io.murmur.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.tool.ExitCode;
 import io.murmur.load.target.Ports;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

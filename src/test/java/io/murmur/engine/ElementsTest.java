@@ -198,9 +198,7 @@ final class ElementsTest {
     void estimatesTheBytesOfAllPages(String samples) {
         fill(10_000);
         assertEquals(
-                100_000,
-                (double) ((Reply.Int) keys.run("MEMORY", "USAGE", "key", "SAMPLES", samples)).value(),
-                10_000);
+                100_000, (double) ((Reply.Int) keys.run("MEMORY", "USAGE", "key", "SAMPLES", samples)).value(), 10_000);
     }
 
     @Test

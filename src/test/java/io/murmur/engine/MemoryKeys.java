@@ -1,10 +1,10 @@
 package io.murmur.engine;
 
 import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
-import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;

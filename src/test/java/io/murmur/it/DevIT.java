@@ -3,9 +3,9 @@ package io.murmur.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.tool.PortProbe;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
+import io.murmur.tool.PortProbe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.typesafe.config.ConfigFactory;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.lab.probe.History;
 import io.murmur.lab.probe.Protocol;
-import io.murmur.cluster.namespace.Namespace;
 import io.murmur.machine.Key;
 import io.murmur.node.settings.NodeSettings;
 import java.util.ArrayList;
@@ -46,8 +46,7 @@ final class AdvisorTest {
         CACHE        | 2 1 2 2 3 3        | RAFT
         TRANSACTIONS | 30 2 90 60 40 60   | THREE_PHASE
         """)
-    void choosesFastestSuitableProtocolUnlessItBlocksOrAStrongerOneTies(
-            Need need, String millis, Protocol expected) {
+    void choosesFastestSuitableProtocolUnlessItBlocksOrAStrongerOneTies(Need need, String millis, Protocol expected) {
         assertEquals(expected, advisorOf(millis, null).recommend(need).protocol());
     }
 

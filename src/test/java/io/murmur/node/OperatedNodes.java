@@ -212,9 +212,9 @@ final class OperatedNodes implements AutoCloseable {
     Ended run(Object command, int node, String line) {
         StringWriter printed = new StringWriter();
         PrintWriter writer = new PrintWriter(printed, true);
-        CommandLine parser = command instanceof CommandLine withSubcommands ? withSubcommands : new CommandLine(command);
-        int exitCode = parser
-                .setOut(writer)
+        CommandLine parser =
+                command instanceof CommandLine withSubcommands ? withSubcommands : new CommandLine(command);
+        int exitCode = parser.setOut(writer)
                 .setErr(writer)
                 .setExecutionExceptionHandler(new ErrorMessages())
                 .execute(("--address 127.0.0.1:" + node(node).httpPort() + " " + line)

@@ -276,7 +276,8 @@ final class RunningNodesAdviceTest {
 
     @Test
     void unconfirmedStartWaitsForAnotherNodeOrOperator() throws Exception {
-        String advice = "start another node, or set murmur.membership.start-alone = on if all other nodes will stay down";
+        String advice =
+                "start another node, or set murmur.membership.start-alone = on if all other nodes will stay down";
         for (int node = 0; node < NODES; node++) {
             stop(node);
         }

@@ -18,9 +18,9 @@ import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.actor.gossip.GossipView;
 import io.murmur.actor.replica.LaneBatch;
+import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.replica.ReplicaGate;
 import io.murmur.actor.replica.ReplicaStatistics;
-import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.transport.FrameActor;
 import io.murmur.actor.transport.FrameIntake;
 import io.murmur.actor.transport.MembershipMessages;
@@ -259,7 +259,8 @@ final class ThreeNodes {
         frames.put(self.node(), statistics);
         ReplicaStatistics replicas = new ReplicaStatistics(PARTITIONS);
         Inbox<TransferActor.Command> transfers = new Inbox<>(1_000);
-        Outbox.Routes ways = new Outbox.Routes(localIdentity, exchange, peers, TransferActor.senderFor(transfers), statistics);
+        Outbox.Routes ways =
+                new Outbox.Routes(localIdentity, exchange, peers, TransferActor.senderFor(transfers), statistics);
         CurrentCluster cluster = new CurrentCluster(
                 data.identity().actor(),
                 base,
@@ -329,7 +330,8 @@ final class ThreeNodes {
     private DataPath.GossipDependencies gossip(Peer self, FormedCluster base) {
         GossipView reported = new GossipView(NODES, System::nanoTime);
         reports.put(self.node(), reported);
-        return new DataPath.GossipDependencies(base, GOSSIP_EVERY, reported, () -> OPERATIONS_PER_SECOND, () -> 1L << 40);
+        return new DataPath.GossipDependencies(
+                base, GOSSIP_EVERY, reported, () -> OPERATIONS_PER_SECOND, () -> 1L << 40);
     }
 
     /// Lets all nodes reach each other.

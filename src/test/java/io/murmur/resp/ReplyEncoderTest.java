@@ -37,8 +37,7 @@ class ReplyEncoderTest {
         assertReply(":1\r\n", "#t\r\n", new Reply.Bool(true));
         assertReply(":0\r\n", "#f\r\n", new Reply.Bool(false));
         assertReply("$4\r\na\r\nb\r\n", "=8\r\ntxt:a\r\nb\r\n", new Reply.Verbatim("a\r\nb"));
-        assertReply(
-                "*2\r\n$1\r\na\r\n:1\r\n", "%1\r\n$1\r\na\r\n:1\r\n", Reply.map(Reply.bulk("a"), Reply.number(1)));
+        assertReply("*2\r\n$1\r\na\r\n:1\r\n", "%1\r\n$1\r\na\r\n:1\r\n", Reply.map(Reply.bulk("a"), Reply.number(1)));
         assertReply("*1\r\n:7\r\n", "~1\r\n:7\r\n", new Reply.Set(List.of(Reply.number(7))));
     }
 

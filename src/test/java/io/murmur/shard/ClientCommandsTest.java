@@ -2,10 +2,10 @@ package io.murmur.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

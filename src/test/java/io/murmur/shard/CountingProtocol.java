@@ -1,10 +1,5 @@
 package io.murmur.shard;
 
-import io.murmur.shard.context.ShardSettings;
-import io.murmur.shard.hosting.GroupHost;
-import io.murmur.shard.hosting.GroupProtocol;
-import io.murmur.shard.hosting.HostedGroup;
-import io.murmur.shard.hosting.StoredGroup;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
@@ -15,6 +10,11 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.hosting.GroupHost;
+import io.murmur.shard.hosting.GroupProtocol;
+import io.murmur.shard.hosting.HostedGroup;
+import io.murmur.shard.hosting.StoredGroup;
 import io.murmur.storage.rows.StoredRows;
 import java.util.ArrayList;
 import java.util.List;

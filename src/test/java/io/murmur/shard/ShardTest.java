@@ -27,7 +27,8 @@ final class ShardTest {
                     shard -> shard.audit(_ -> {
                         throw new StackOverflowError("deep");
                     }));
-            assertEquals(List.of("the Raft and Paxos replicas failed: java.lang.StackOverflowError: deep"), shards.failures);
+            assertEquals(
+                    List.of("the Raft and Paxos replicas failed: java.lang.StackOverflowError: deep"), shards.failures);
         }
     }
 

@@ -192,8 +192,8 @@ class ActiveReplicationSimulationTest {
     }
 
     /// Works like [#assertNeeded], but with `ORDER_AT_FIRST_REPLICA` switched off. Each node then executes the writes
-    /// of its own clients, as happens on both sides of a network partition. With that safeguard on, concurrent writes
-    /// meet at the first replica, which usually knows all elements.
+    /// of its own clients, as happens on both sides of a network partition. With that safeguard on, concurrent
+    /// writes meet at the first replica, which usually knows all elements.
     private static void assertNeededWithoutOrderedAnswers(Safeguard safeguard, long seed) {
         assertEquals(
                 List.of(),

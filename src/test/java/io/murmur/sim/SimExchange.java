@@ -119,9 +119,12 @@ final class SimExchange implements Holdings {
         PurgeSettings purging = new PurgeSettings(300, 16, 64, 200, 3, 2_000, 10_000, cluster.safeguards());
         this.purges = new PurgeMachine(shell.known(), shell::namespaces, purging, dialogues.openPermanent());
         this.restores = new RestoreMachine(
-                new RestoreSettings(shell::namespaces, 200, 300, 4_000, 4, 8, cluster.safeguards()), dialogues.openPermanent());
+                new RestoreSettings(shell::namespaces, 200, 300, 4_000, 4, 8, cluster.safeguards()),
+                dialogues.openPermanent());
         this.handoffs = new HandoffMachine(
-                actor, new HandoffSettings(shell::namespaces, 200, 300, 4, cluster.safeguards()), dialogues.openPermanent());
+                actor,
+                new HandoffSettings(shell::namespaces, 200, 300, 4, cluster.safeguards()),
+                dialogues.openPermanent());
         this.fills = cluster.epochs() == null ? null : new FillMachine(settings, shell::namespaces, dialogues);
         this.responder = new Responder(cluster.safeguards());
         this.surveyor = new LaneSurveyor(

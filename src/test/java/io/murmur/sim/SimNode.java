@@ -326,7 +326,8 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
             case ReplicaReply reply ->
                 step(new CoordinatorInput.Replied(from, reply, LatencyChecks.claimedBy(reply.correlation(), now())));
             case PeerMessage spoken ->
-                step(new CoordinatorInput.PeerMessageReceived(from, spoken, LatencyChecks.claimedBy(from.bits(), now())));
+                step(new CoordinatorInput.PeerMessageReceived(
+                        from, spoken, LatencyChecks.claimedBy(from.bits(), now())));
             default -> throw new IllegalStateException("nobody handles " + message);
         }
     }

@@ -34,9 +34,9 @@ import io.murmur.sim.check.listing.PagesAreInOrder;
 import io.murmur.sim.check.listing.PagesShowWhatReadsWould;
 import io.murmur.sim.check.listing.ScansShowLiveKeys;
 import io.murmur.sim.check.part.AdditionsAreCounted;
-import io.murmur.sim.check.part.RepliesMatchSerialOrder;
 import io.murmur.sim.check.part.ElementsMatchWrites;
 import io.murmur.sim.check.part.IncrementsAddUp;
+import io.murmur.sim.check.part.RepliesMatchSerialOrder;
 import io.murmur.sim.check.replica.ClocksMatchRows;
 import io.murmur.sim.check.replica.CountersAreAccountedFor;
 import io.murmur.sim.check.replica.CountsFitRows;
@@ -337,7 +337,11 @@ public final class Simulation {
             ByteBuffer bytes = object.isKnown() ? ByteBuffer.wrap(object.encoded()) : null;
             cluster.history()
                     .note(new Fact.Held(
-                            node.id(), key, bytes, object.context(), PurgeRule.isDeletedOrExpired(object, world.wallMillis())));
+                            node.id(),
+                            key,
+                            bytes,
+                            object.context(),
+                            PurgeRule.isDeletedOrExpired(object, world.wallMillis())));
         }
     }
 

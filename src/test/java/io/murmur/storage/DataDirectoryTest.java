@@ -133,7 +133,8 @@ class DataDirectoryTest {
         Opening.Refused refused = dataDirectories.refused(folder);
         assertTrue(refused.message().contains("newer release " + ThisRelease.NAME), refused.message());
         assertEquals(refused, dataDirectories.open(folder, true));
-        assertEquals(new OfflineCopy.Outcome.Refused(refused.message()), OfflineCopy.copy(folder, copies.resolve("second")));
+        assertEquals(
+                new OfflineCopy.Outcome.Refused(refused.message()), OfflineCopy.copy(folder, copies.resolve("second")));
         assertEquals(new OfflineCopy.Outcome.Refused(refused.message()), OfflineCopy.verify(copy));
         assertArrayEquals(before, Files.readAllBytes(folder.resolve("identity")));
     }

@@ -236,7 +236,8 @@ class OfflineCopyTest {
     @Test
     void refusesUnsuitableDirectories() throws Exception {
         assertTrue(refusal(OfflineCopy.copy(folder.resolve("nothing"), backup)).contains("is not a data directory"));
-        assertTrue(refusal(OfflineCopy.copy(data, data.resolve("backup-of-it"))).contains("must not contain each other"));
+        assertTrue(
+                refusal(OfflineCopy.copy(data, data.resolve("backup-of-it"))).contains("must not contain each other"));
         Files.createDirectories(backup);
         Files.write(backup.resolve("something"), new byte[1]);
         assertTrue(refusal(OfflineCopy.copy(data, backup)).contains("is not empty"));

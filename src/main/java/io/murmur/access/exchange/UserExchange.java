@@ -71,7 +71,8 @@ public final class UserExchange implements Machine<UserInput, Void> {
             }
             case UserInput.Received(var from, UserMessage.Compare compare, var users) ->
                 out.send(from, answer(compare, users));
-            case UserInput.Received(var from, UserMessage.Tell received, var users) -> learn(from, received, users, out);
+            case UserInput.Received(var from, UserMessage.Tell received, var users) ->
+                learn(from, received, users, out);
         }
     }
 

@@ -37,7 +37,11 @@ public final class Exchanges {
 
     /// @param purging is notified when this node holds the same data as a peer
     public Exchanges(
-            ExchangeMachine machine, ExchangeStatistics statistics, Callbacks callbacks, Purging purging, JobContext node) {
+            ExchangeMachine machine,
+            ExchangeStatistics statistics,
+            Callbacks callbacks,
+            Purging purging,
+            JobContext node) {
         this.machine = machine;
         this.statistics = statistics;
         this.callbacks = callbacks;

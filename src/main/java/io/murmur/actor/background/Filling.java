@@ -30,7 +30,8 @@ public final class Filling {
     /// @param catchesUpAll returns whether this node has to catch up in all its partitions
     /// @param listener called on the actor's thread with every notice; must not throw
     /// @param progress called after each tick
-    public record Callbacks(BooleanSupplier catchesUpAll, Consumer<ExchangeNotice> listener, Consumer<Progress> progress) {}
+    public record Callbacks(
+            BooleanSupplier catchesUpAll, Consumer<ExchangeNotice> listener, Consumer<Progress> progress) {}
 
     private final FillMachine machine;
     private final HandoffMachine handoff;
@@ -60,7 +61,8 @@ public final class Filling {
         int clients = Math.max(
                 node.clients().applyAsInt(node.self()),
                 peer == null ? 0 : node.clients().applyAsInt(peer));
-        protocol.on(new FillMachine.Input.Ticked(clients, callbacks.catchesUpAll().getAsBoolean()));
+        protocol.on(
+                new FillMachine.Input.Ticked(clients, callbacks.catchesUpAll().getAsBoolean()));
         var done = new Moves.Done(new TreeMap<>(machine.caughtUp()), new TreeMap<>(handoff.emptied()));
         callbacks.progress().accept(new Progress(done, handoff.emptyEpoch()));
     }

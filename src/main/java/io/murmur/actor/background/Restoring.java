@@ -60,8 +60,8 @@ public final class Restoring {
                 if (deferredLogged < LOGGED_MAX) {
                     deferredLogged++;
                     LOG.warn(
-                            "Key \"{}\" of partition {} is not restored yet: {} other replicas sent their copy, {}"
-                            + " are needed, and they must know the events of the damaged row. It will be retried",
+                            "Key \"{}\" of partition {} is not restored yet: {} other replicas sent their copy, {} are"
+                                    + " needed, and they must know the events of the damaged row. It will be retried",
                             key,
                             partition,
                             heard,

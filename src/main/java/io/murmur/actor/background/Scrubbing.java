@@ -63,13 +63,14 @@ public final class Scrubbing {
     private static String describe(Flaw flaw) {
         String ofKey = " of key \"" + flaw.key() + "\"";
         return switch (flaw.kind()) {
-            case OBJECT_UNREADABLE -> "the object" + ofKey + " is unreadable or missing. It will be restored from other replicas";
+            case OBJECT_UNREADABLE ->
+                "the object" + ofKey + " is unreadable or missing. It will be restored from other replicas";
             case OBJECT_UNLIKE_INDEX ->
                 "the object" + ofKey + " does not match its index row. It will be restored from other replicas";
             case INDEX_UNREADABLE -> "the index of segment " + flaw.segment() + " cannot be read";
             case INDEX_UNLIKE_TREE ->
                 "segment " + flaw.segment() + " of the Merkle tree does not match the stored rows. It will be"
-                + " rebuilt, and anti-entropy will fetch any missing rows";
+                        + " rebuilt, and anti-entropy will fetch any missing rows";
         };
     }
 }

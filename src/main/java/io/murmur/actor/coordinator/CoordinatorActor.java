@@ -83,7 +83,8 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
             Inbox<Command> inbox = coordinators.inbox(index);
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
             CoordinatorMachine machine = dependencies.machine().apply(DialogueTable.askerOf(boot, index));
-            return new CoordinatorActor(context, dependencies, inbox, machine, new Ticks<>(timers, new TickDue(), tick));
+            return new CoordinatorActor(
+                    context, dependencies, inbox, machine, new Ticks<>(timers, new TickDue(), tick));
         }));
     }
 

@@ -133,8 +133,10 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
         return switch (command) {
             case Command.HearQuestion(var question) ->
                 decide(new BootstrapCommand.Asked(question.round(), question), question.replyTo());
-            case Command.HearAnswer(var answer) -> decide(new BootstrapCommand.Answered(answer), ActorOutputs.NO_REPLY_ADDRESS);
-            case Command.HearEpoch(var formed) -> decide(new BootstrapCommand.Admitted(formed), ActorOutputs.NO_REPLY_ADDRESS);
+            case Command.HearAnswer(var answer) ->
+                decide(new BootstrapCommand.Answered(answer), ActorOutputs.NO_REPLY_ADDRESS);
+            case Command.HearEpoch(var formed) ->
+                decide(new BootstrapCommand.Admitted(formed), ActorOutputs.NO_REPLY_ADDRESS);
             case Command.HearCall(var cluster, var address) ->
                 decide(new BootstrapCommand.Called(cluster, address), ActorOutputs.NO_REPLY_ADDRESS);
             case Command.NoteRefusedCall() -> decide(new BootstrapCommand.CallRefused(), ActorOutputs.NO_REPLY_ADDRESS);

@@ -260,8 +260,9 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         FormedCluster formed = agreement.formed();
         String stewards = formed.stewards().nodes().stream().map(formed::nameOf).collect(Collectors.joining(", "));
         order.decided()
-                .completeExceptionally(new PlanRefused("no majority of the stewards (" + stewards + ") has answered. Start them, and check with murmur plan whether the change was"
- + " applied. If they are permanently lost, murmur recover chooses new stewards"));
+                .completeExceptionally(new PlanRefused("no majority of the stewards (" + stewards
+                        + ") has answered. Start them, and check with murmur plan whether the change was"
+                        + " applied. If they are permanently lost, murmur recover chooses new stewards"));
         if (proposesOrder) {
             proposesOrder = false;
             agreement.withdraw();
@@ -338,7 +339,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                         .decided()
                         .completeExceptionally(new PlanRefused(
                                 "other changes were made at the same time; check with murmur plan whether this"
- + " change was applied"));
+                                        + " change was applied"));
             }
             proposesOrder = false;
         }

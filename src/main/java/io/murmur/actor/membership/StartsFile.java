@@ -46,7 +46,7 @@ public final class StartsFile {
         } catch (DurableFile.CorruptFile | MalformedBytes unreadable) {
             LOG.warn(
                     "{} cannot be read, so other nodes cannot detect an earlier rollback of this data directory:"
-                    + " {}",
+                            + " {}",
                     file.path(),
                     unreadable.getMessage());
             return DataDirectoryStarts.NONE;

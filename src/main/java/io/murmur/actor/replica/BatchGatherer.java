@@ -88,7 +88,8 @@ final class BatchGatherer {
         try {
             batch.add(new Loaded(from, request, StoredObject.ABSENT, objects.firstLiveEvent(request)));
         } catch (IOException corrupt) {
-            LOG.error("The live events of {} cannot be listed: the index of events is damaged", request.actor(), corrupt);
+            LOG.error(
+                    "The live events of {} cannot be listed: the index of events is damaged", request.actor(), corrupt);
             refuse(from, request);
         }
     }

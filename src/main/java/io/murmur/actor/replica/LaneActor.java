@@ -129,7 +129,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         });
     }
 
-    private LaneActor(ActorContext<Command> context, ReplicaDependencies dependencies, Lane lane, Inbox<Command> inbox) {
+    private LaneActor(
+            ActorContext<Command> context, ReplicaDependencies dependencies, Lane lane, Inbox<Command> inbox) {
         super(
                 PersistenceId.ofUniqueId(dependencies.self().node() + "-lane-" + lane.number()),
                 SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.1));
@@ -141,7 +142,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         this.outputs = new LaneOutputs(dependencies);
         this.tables = new LaneTables(dependencies);
         this.gatherer = new BatchGatherer(
-                new ObjectLoader(dependencies.dataDirectory().objects(), dependencies.statistics(), outputs::publish), outputs);
+                new ObjectLoader(dependencies.dataDirectory().objects(), dependencies.statistics(), outputs::publish),
+                outputs);
     }
 
     @Override
@@ -196,7 +198,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         started = true;
         tables.buildMissingTrees(state);
         ClusterState cluster = dependencies.cluster().get();
-        var decision = dependencies.decider()
+        var decision = dependencies
+                .decider()
                 .decide(
                         state,
                         new LaneCommand.Start(
@@ -228,8 +231,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 corrections,
                 dependencies.gate().takesRemovals());
         corrections.clear();
-        return execute(
-                dependencies.decider().decide(state, handle, dependencies.clock().now()));
+        return execute(dependencies
+                .decider()
+                .decide(state, handle, dependencies.clock().now()));
     }
 
     private EffectBuilder<LaneBatch, LaneState> execute(Decision<Recorded, ReplicaReply> decision) {

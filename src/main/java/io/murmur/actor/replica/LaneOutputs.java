@@ -161,7 +161,8 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     @Override
     public void send(NodeId to, Message message, int waitsMillis) {
-        Outbox.RequestTiming timing = message instanceof ReplicaReply reply ? asked.find(to, reply.correlation()) : null;
+        Outbox.RequestTiming timing =
+                message instanceof ReplicaReply reply ? asked.find(to, reply.correlation()) : null;
         if (timing != null) {
             outbox.answer(to, message, timing);
         } else {
@@ -187,7 +188,8 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                     ReplicaNotice.RowDamaged _,
                     ReplicaNotice.Unpushed _ -> outbox.send(self, notice);
             case ReplicaNotice.RolledBack(var partition, var seen) ->
-                dependencies.stops()
+                dependencies
+                        .stops()
                         .oldCopy()
                         .accept("another node knows write " + seen + " of this node in partition " + partition
                                 + ", but this data directory lacks it: it was rolled back");
@@ -195,7 +197,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
             case ReplicaNotice.EventsLost lost -> {
                 LOG.error(
                         "Key \"{}\" (partition {}) was restored without {} of its events, which no other"
- + " replica holds: {}. Those writes are lost if this node had the only copy",
+                                + " replica holds: {}. Those writes are lost if this node had the only copy",
                         lost.key(),
                         lost.partition(),
                         lost.dots().size(),

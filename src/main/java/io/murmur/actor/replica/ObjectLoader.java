@@ -54,7 +54,7 @@ final class ObjectLoader {
             if (loggedKeys.size() < LOGGED_KEYS_MAX && loggedKeys.add(key)) {
                 LOG.error(
                         "The stored object of key \"{}\" in partition {} is damaged and will not be served: {}."
-                        + " It will be restored from the other replicas",
+                                + " It will be restored from the other replicas",
                         key,
                         partition,
                         corrupt.getMessage());

@@ -102,7 +102,8 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     /// fill the memory.
     private void awaitCoordinators() {
         long untilNanos = dependencies.clock().now().nanosAfterMillis(WAIT_MILLIS_MAX);
-        while (dependencies.routes().local().isBehind() && !dependencies.clock().now().hasReached(untilNanos)) {
+        while (dependencies.routes().local().isBehind()
+                && !dependencies.clock().now().hasReached(untilNanos)) {
             LockSupport.parkNanos(WAIT_NANOS);
         }
     }
@@ -125,8 +126,9 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     }
 
     private @Nullable ReplicaReply objectionTo(ReplicaRequest.Query request) {
-        ReplicaReply objection =
-                dependencies.decider().refusalOfRead(request, dependencies.cluster().get());
+        ReplicaReply objection = dependencies
+                .decider()
+                .refusalOfRead(request, dependencies.cluster().get());
         Refusal closed = dependencies.gate().readRefusal();
         return objection == null && closed != null
                 ? new ReplicaReply.Refused(request.routing().correlation(), closed)

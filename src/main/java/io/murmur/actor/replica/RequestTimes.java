@@ -50,7 +50,8 @@ final class RequestTimes {
             int index = next + i < count ? next + i : next + i - count;
             if (correlations[index] == correlation && from.equals(senders[index])) {
                 next = index + 1;
-                return new Outbox.RequestTiming(arrivals[index], Math.max(0, beganNanos - arrivals[index]) + waitedMoreNanos);
+                return new Outbox.RequestTiming(
+                        arrivals[index], Math.max(0, beganNanos - arrivals[index]) + waitedMoreNanos);
             }
         }
         return null;

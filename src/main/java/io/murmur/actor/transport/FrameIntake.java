@@ -71,7 +71,8 @@ public final class FrameIntake {
         NodeId sender = decoded.header().sender().node();
         if (!decoded.header().isGreeting()) {
             routes.greetings().heard(sender);
-        } else if (decoded.messages().size() > 1 && decoded.messages().getLast().message() instanceof LevelAnnouncement level) {
+        } else if (decoded.messages().size() > 1
+                && decoded.messages().getLast().message() instanceof LevelAnnouncement level) {
             // The sender's feature level is the last message of the frame. Deliver it first, because it decides
             // whether the sender's heartbeat or join request is accepted.
             routes.greetings().greeted(decoded.header(), level);

@@ -99,7 +99,8 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
     private void step(Command command) {
         switch (command) {
             case Command.Offer(var to, var message) -> offer(to, message);
-            case Command.TakeChunk(var from, var message) -> dependencies.messages().on(from, message, now, outputs);
+            case Command.TakeChunk(var from, var message) ->
+                dependencies.messages().on(from, message, now, outputs);
             case Command.Drain _, TickDue _ -> {}
         }
     }

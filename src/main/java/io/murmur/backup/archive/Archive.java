@@ -52,7 +52,7 @@ public final class Archive implements AutoCloseable {
                 throw new DamagedFile(
                         store.locate(Descriptor.NAME),
                         "is missing. To replace it, make a backup to a new target with the same key, if any,"
-                        + " and copy the file of the same name from there");
+                                + " and copy the file of the same name from there");
             } else if (!create) {
                 throw new MissingArchive(store.locate(""));
             } else if (!store.isEmpty()) {
@@ -177,7 +177,8 @@ public final class Archive implements AutoCloseable {
     /// Returns the newest backup of a cluster whose manifest is intact, or null if none is found.
     @Nullable
     Manifest newestOf(String clusterId) throws IOException {
-        for (String name : names().reversed().stream().limit(MANIFESTS_SEARCHED_MAX).toList()) {
+        for (String name :
+                names().reversed().stream().limit(MANIFESTS_SEARCHED_MAX).toList()) {
             try {
                 Manifest manifest = manifest(name);
                 if (manifest.clusterId().equals(clusterId)) {

@@ -55,8 +55,9 @@ final class Descriptor {
         }
         int format = Integer.parseInt(text.group(1));
         if (format != SealedFiles.FORMAT && format != FORMAT_WITH_FENCES) {
-            throw new IOException(store.locate("") + " has backup format " + format
-                    + ", but this version reads only formats up to " + FORMAT_WITH_FENCES + "; use a newer version of Murmur");
+            throw new IOException(
+                    store.locate("") + " has backup format " + format + ", but this version reads only formats up to "
+                            + FORMAT_WITH_FENCES + "; use a newer version of Murmur");
         }
         String found = text.group(2);
         if (found.equals(encryption(key))) {

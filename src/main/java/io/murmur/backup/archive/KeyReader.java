@@ -32,7 +32,8 @@ public final class KeyReader {
     public @Nullable DumpedKey next() throws IOException {
         while (finishedParts < parts.size()) {
             while (openParts.size() < Math.min(OPEN_PARTS_MAX, parts.size() - finishedParts)) {
-                openParts.add(new PartReader(files, parts.get(finishedParts + openParts.size()).layers()));
+                openParts.add(new PartReader(
+                        files, parts.get(finishedParts + openParts.size()).layers()));
             }
             DumpedKey key = openParts.getFirst().next();
             if (key != null) {

@@ -55,7 +55,8 @@ public final class Pruning {
         Set<String> prunedClusters = new HashSet<>();
         for (String name : names.reversed()) {
             Manifest manifest = manifest(name);
-            boolean isNewestWithKeys = manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
+            boolean isNewestWithKeys =
+                    manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
             if (seenByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !isNewestWithKeys) {
                 old.addFirst(name);
                 prunedClusters.add(manifest.clusterId());
@@ -120,7 +121,8 @@ public final class Pruning {
     private void delete(List<String> names) throws IOException {
         for (int from = 0; from < names.size(); from += PARALLEL_DELETES) {
             if (!lease.isUnbroken()) {
-                throw new IOException("the prune stalled for minutes, so a backup may have started; run the prune again");
+                throw new IOException(
+                        "the prune stalled for minutes, so a backup may have started; run the prune again");
             }
             List<String> batch = names.subList(from, Math.min(names.size(), from + PARALLEL_DELETES));
             lease.whileHeld(() -> {

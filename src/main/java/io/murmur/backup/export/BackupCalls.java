@@ -1,12 +1,12 @@
 package io.murmur.backup.export;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
-import io.murmur.tool.redis.Words;
 import io.murmur.consensus.group.message.CutStep;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.redis.Words;
 import java.util.List;
 import java.util.stream.Stream;
 

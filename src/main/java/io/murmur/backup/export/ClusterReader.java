@@ -1,12 +1,12 @@
 package io.murmur.backup.export;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.tool.redis.Words;
-import io.murmur.cluster.namespace.CommitProtocol;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -114,7 +114,8 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
-    private void readPaged(Layout.Namespace space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+    private void readPaged(Layout.Namespace space, KeySink sink)
+            throws IOException, CommandFailed, InterruptedException {
         PagedReader reader = new PagedReader(calls, layout, space, throttle);
         reader.read(sink);
         if (fences != null && !space.groups().isEmpty()) {
@@ -128,7 +129,8 @@ public final class ClusterReader implements AutoCloseable {
 
     /// Reads a `raft` namespace. If it has no transactions across groups, each group gets its own cut, so that a
     /// change of leader causes only that group to be read again.
-    private void readRaft(Layout.Namespace space, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+    private void readRaft(Layout.Namespace space, KeySink sink)
+            throws IOException, CommandFailed, InterruptedException {
         List<List<Long>> cuts = space.setting("commit").equals(CommitProtocol.OFF.word())
                 ? space.groups().stream().map(List::of).toList()
                 : List.of(space.groups());

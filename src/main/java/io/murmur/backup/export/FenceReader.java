@@ -1,14 +1,14 @@
 package io.murmur.backup.export;
 
-import io.murmur.bytes.BytesReader;
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.load.Fence;
-import io.murmur.tool.redis.Words;
+import io.murmur.bytes.BytesReader;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,8 @@ final class FenceReader {
         long last = 0;
         for (long group : space.groups()) {
             last = Math.max(
-                    last, space.isRaft() ? Words.number(calls.send("TOKEN", group), 0) : scanPaxosGroup(space, group, false));
+                    last,
+                    space.isRaft() ? Words.number(calls.send("TOKEN", group), 0) : scanPaxosGroup(space, group, false));
         }
         return last;
     }

@@ -1,15 +1,16 @@
 package io.murmur.backup.export;
 
-import io.murmur.tool.redis.Words;
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.resp.Reply;
+import io.murmur.tool.redis.Words;
 import java.util.List;
 
 /// The partitions and namespaces of a cluster, parsed from the reply to `KV.BACKUP LAYOUT`.
 ///
 /// @param replicas the largest number of replicas that a partition has
 /// @param hasFenceBackups whether all members can list fences and raise token counters
-public record Layout(String clusterId, int partitions, int replicas, List<Namespace> namespaces, boolean hasFenceBackups) {
+public record Layout(
+        String clusterId, int partitions, int replicas, List<Namespace> namespaces, boolean hasFenceBackups) {
 
     /// A namespace of the cluster.
     ///

@@ -1,14 +1,14 @@
 package io.murmur.backup.export;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.Pause;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.machine.dialogue.Quorums;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.Words;
 import java.io.IOException;
 import java.util.List;
 
@@ -100,9 +100,12 @@ final class PagedReader {
             } else {
                 Pause.millis(PAUSE_MILLIS);
             }
-            reply = calls.attempt("KEYS", space.name(), part, hash, skippedReplicas, attempts == 1 ? CONCURRENT_READS : 1);
+            reply = calls.attempt(
+                    "KEYS", space.name(), part, hash, skippedReplicas, attempts == 1 ? CONCURRENT_READS : 1);
         }
-        return reply instanceof Reply.Failure ? calls.send("KEYS", space.name(), part, hash, skippedReplicas, 1) : reply;
+        return reply instanceof Reply.Failure
+                ? calls.send("KEYS", space.name(), part, hash, skippedReplicas, 1)
+                : reply;
     }
 
     private boolean asksMoreThanMajority() {

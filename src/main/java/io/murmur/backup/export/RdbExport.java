@@ -1,9 +1,9 @@
 package io.murmur.backup.export;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.machine.Key;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;

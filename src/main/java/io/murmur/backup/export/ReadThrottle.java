@@ -1,8 +1,8 @@
 package io.murmur.backup.export;
 
 import io.murmur.backup.load.ProgressLine;
-import io.murmur.tool.Pause;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.tool.Pause;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 

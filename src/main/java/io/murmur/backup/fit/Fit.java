@@ -1,18 +1,18 @@
 package io.murmur.backup.fit;
 
-import io.murmur.bytes.MalformedBytes;
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.load.Payloads;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;

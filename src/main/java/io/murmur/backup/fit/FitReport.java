@@ -1,9 +1,9 @@
 package io.murmur.backup.fit;
 
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.Payloads;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.tool.CommandFailed;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -38,7 +38,8 @@ public final class FitReport {
             addUnfit(reason, key.key().toString());
             return false;
         }
-        fit.differences(key, source).forEach(difference -> addDifferent(difference, key.key().toString()));
+        fit.differences(key, source)
+                .forEach(difference -> addDifferent(difference, key.key().toString()));
         return true;
     }
 

@@ -1,12 +1,12 @@
 package io.murmur.backup.fit;
 
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
+import io.murmur.tool.redis.Words;
 import java.util.IntSummaryStatistics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

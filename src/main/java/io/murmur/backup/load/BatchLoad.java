@@ -1,8 +1,6 @@
 package io.murmur.backup.load;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
@@ -10,6 +8,8 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.leaderless.data.ContextToken;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +110,8 @@ final class BatchLoad {
     /// Loads keys in one transaction, or one by one if the transaction fails. A transaction is a single Raft log
     /// entry, which is cheaper than an entry for each key.
     private void loadInTransaction(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        if (session.transaction(keys.stream().map(this::writeCommandFor).toList()) instanceof Reply.Array(var replies)) {
+        if (session.transaction(keys.stream().map(this::writeCommandFor).toList())
+                instanceof Reply.Array(var replies)) {
             for (int i = 0; i < keys.size(); i++) {
                 complete(keys.get(i), replies.get(i), false);
             }
@@ -148,8 +149,7 @@ final class BatchLoad {
         }
     }
 
-    private void complete(DumpedKey key, Reply received, boolean isRetry)
-            throws CommandFailed, InterruptedException {
+    private void complete(DumpedKey key, Reply received, boolean isRetry) throws CommandFailed, InterruptedException {
         Reply reply = resolveRetry(key, received, isRetry);
         count(key, mayFitInPieces(key, reply) ? loadInPieces(key) : reply, false);
     }
@@ -195,7 +195,8 @@ final class BatchLoad {
     }
 
     private Reply restore(DumpedKey key) throws CommandFailed, InterruptedException {
-        TargetSession.Result result = session.sendAll(List.of(writeCommandFor(key))).getFirst();
+        TargetSession.Result result =
+                session.sendAll(List.of(writeCommandFor(key))).getFirst();
         return resolveRetry(key, result.reply(), result.isRetry());
     }
 

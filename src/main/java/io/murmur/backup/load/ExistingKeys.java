@@ -1,13 +1,13 @@
 package io.murmur.backup.load;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.hyperloglog.RedisForm;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

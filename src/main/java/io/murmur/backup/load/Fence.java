@@ -2,12 +2,12 @@ package io.murmur.backup.load;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
 import java.util.List;
 
 /// The highest fencing token that a key has seen. A key can have a fence without having a value.

@@ -1,9 +1,9 @@
 package io.murmur.backup.load;
 
-import io.murmur.tool.CommandFailed;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
+import io.murmur.tool.CommandFailed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -1,13 +1,13 @@
 package io.murmur.backup.load;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +114,8 @@ public record LargeValues(TargetSession session) {
                 && session.send(TargetCommand.on(key, "GETRANGE", offset, offset + PAGE_BYTES - 1))
                         instanceof Reply.Bulk page) {
             int length = page.bytes().length;
-            if (length == 0 || !Arrays.equals(page.bytes(), 0, length, text, offset, Math.min(text.length, offset + length))) {
+            if (length == 0
+                    || !Arrays.equals(page.bytes(), 0, length, text, offset, Math.min(text.length, offset + length))) {
                 break;
             }
             offset += length;

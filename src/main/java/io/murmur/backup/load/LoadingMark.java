@@ -40,8 +40,6 @@ public final class LoadingMark {
     /// Returns whether `found`, the key's expiry time in the cluster, is a mark.
     static boolean matches(long found, DumpedKey key, TargetNamespace namespace) {
         long tolerance = key.siblings().isEmpty() ? 0 : NEAR_TOLERANCE_MILLIS;
-        return found != key.expiresAt()
-                && (isFarMark(found)
-                        || Math.abs(found - of(key, namespace)) <= tolerance);
+        return found != key.expiresAt() && (isFarMark(found) || Math.abs(found - of(key, namespace)) <= tolerance);
     }
 }

@@ -93,7 +93,8 @@ public final class Payloads {
         long now = System.currentTimeMillis();
         return key.expiresAt() <= now
                 || (DumpWriter.mayHaveExpiringFields(key.payload().bytes())
-                        && contentOrNull(key.payload().bytes()) instanceof Content.ExpiringHash(var held, var expiryTimes)
+                        && contentOrNull(key.payload().bytes())
+                                instanceof Content.ExpiringHash(var held, var expiryTimes)
                         && expiryTimes.size() == held.size()
                         && Collections.max(expiryTimes.values()) <= now);
     }
@@ -141,7 +142,9 @@ public final class Payloads {
         Map<Value, Long> expiryTimes = new HashMap<>(expiresAt);
         fields.keySet().removeIf(field -> expiresAt.getOrDefault(field, Long.MAX_VALUE) <= now);
         expiryTimes.keySet().retainAll(fields.keySet());
-        return expiryTimes.isEmpty() ? new Content.Elements(KeyType.HASH, fields) : new Content.ExpiringHash(fields, expiryTimes);
+        return expiryTimes.isEmpty()
+                ? new Content.Elements(KeyType.HASH, fields)
+                : new Content.ExpiringHash(fields, expiryTimes);
     }
 
     /// Returns whether two strings are HyperLogLogs with equal registers. Their bytes can still differ, because a

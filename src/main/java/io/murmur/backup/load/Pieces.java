@@ -117,7 +117,8 @@ final class Pieces {
     }
 
     /// Returns the commands that add all elements except the first, which [#first] already contains.
-    private <T> Iterator<TargetCommand> addCommands(String command, Iterator<T> elements, Function<T, List<Value>> words) {
+    private <T> Iterator<TargetCommand> addCommands(
+            String command, Iterator<T> elements, Function<T, List<Value>> words) {
         elements.next();
         return new Iterator<>() {
             @Override

@@ -1,8 +1,8 @@
 package io.murmur.backup.load;
 
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Value;
+import io.murmur.tool.redis.Words;
 import java.util.ArrayList;
 import java.util.List;
 

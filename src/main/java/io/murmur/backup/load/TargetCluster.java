@@ -1,5 +1,8 @@
 package io.murmur.backup.load;
 
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import io.murmur.server.http.status.NodeStatus;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
@@ -7,9 +10,6 @@ import io.murmur.tool.NodeClient;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RedisLogin;
 import io.murmur.tool.redis.Words;
-import io.murmur.machine.Key;
-import io.murmur.resp.Reply;
-import io.murmur.server.http.status.NodeStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -121,7 +121,8 @@ public final class TargetCluster {
         }
         for (TargetSession nodeSession : sessionPerNode()) {
             try (nodeSession) {
-                Reply time = nodeSession.attempt(List.of(new TargetCommand(0, Words.request("TIME"))))
+                Reply time = nodeSession
+                        .attempt(List.of(new TargetCommand(0, Words.request("TIME"))))
                         .getFirst();
                 earliest = time instanceof Reply.Failure ? earliest : Math.min(earliest, microsIn(time));
             }

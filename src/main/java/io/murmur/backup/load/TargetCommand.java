@@ -1,8 +1,8 @@
 package io.murmur.backup.load;
 
-import io.murmur.tool.redis.Words;
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
+import io.murmur.tool.redis.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.murmur.backup.load;
 
+import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
@@ -8,10 +12,6 @@ import io.murmur.tool.redis.LoginRefused;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RedisLogin;
 import io.murmur.tool.redis.Words;
-import io.murmur.machine.Key;
-import io.murmur.resp.Replies;
-import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -204,7 +204,8 @@ public final class TargetSession implements AutoCloseable {
         } catch (LoginRefused refused) {
             throw forbidden(String.valueOf(refused.getMessage()));
         } catch (IOException lost) {
-            Reply failure = new Reply.Failure(code, "the plain port " + ports.get(nodeIndex) + ": " + lost.getMessage());
+            Reply failure =
+                    new Reply.Failure(code, "the plain port " + ports.get(nodeIndex) + ": " + lost.getMessage());
             replies.addAll(Collections.nCopies(commands.size() - replies.size(), failure));
             switchNode();
         }
@@ -214,7 +215,8 @@ public final class TargetSession implements AutoCloseable {
     private RedisConnection ensureConnected() throws IOException {
         RedisConnection open = connection;
         if (open == null) {
-            open = new RedisConnection(ports.get(nodeIndex).host(), ports.get(nodeIndex).port(), login, READ_TIMEOUT);
+            open = new RedisConnection(
+                    ports.get(nodeIndex).host(), ports.get(nodeIndex).port(), login, READ_TIMEOUT);
             connection = open;
             database = 0;
             selectable.clear();
@@ -301,7 +303,9 @@ public final class TargetSession implements AutoCloseable {
                     ExitCode.FAILURE,
                     "the cluster has executed no command within --timeout; the last error was " + Words.text(error));
         }
-        if (connection != null && error instanceof Reply.Failure failure && NODE_LOCAL_ERRORS.contains(failure.code())) {
+        if (connection != null
+                && error instanceof Reply.Failure failure
+                && NODE_LOCAL_ERRORS.contains(failure.code())) {
             switchNode();
         }
         Pause.millis(pauseMillis);

@@ -1,11 +1,11 @@
 package io.murmur.backup.migrate;
 
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.migrate.source.Snapshot;
 import io.murmur.backup.migrate.source.SourceServers;
 import io.murmur.backup.migrate.source.SourceUrl;
+import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;

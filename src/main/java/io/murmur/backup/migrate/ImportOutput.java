@@ -76,7 +76,8 @@ public final class ImportOutput {
 
     void loaded(LoadResult result, long sinceNanos) {
         load = result;
-        printLine(String.format(Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
+        printLine(String.format(
+                Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
         printIfAny(result.existed(), "left unchanged in the cluster");
         printIfAny(result.expired() - (report == null ? 0 : report.expired()), "expired since the check");
         printIfAny(result.refused(), "refused:");

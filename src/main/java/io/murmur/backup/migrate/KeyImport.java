@@ -1,7 +1,5 @@
 package io.murmur.backup.migrate;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.fit.Fit;
 import io.murmur.backup.fit.FitReport;
 import io.murmur.backup.load.KeyLoader;
@@ -12,6 +10,8 @@ import io.murmur.backup.migrate.follow.Destination;
 import io.murmur.backup.migrate.source.KeySource;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.RdbEntry;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,5 @@
 package io.murmur.backup.migrate;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.migrate.follow.ClientWrites;
 import io.murmur.backup.migrate.follow.Comparison;
 import io.murmur.backup.migrate.follow.CutOver;
@@ -15,6 +13,8 @@ import io.murmur.backup.migrate.source.Snapshot;
 import io.murmur.backup.migrate.source.SourceKeys;
 import io.murmur.backup.migrate.source.SourceServer;
 import io.murmur.backup.migrate.source.SourceServers;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.nio.file.Path;

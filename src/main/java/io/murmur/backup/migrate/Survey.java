@@ -1,6 +1,5 @@
 package io.murmur.backup.migrate;
 
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.fit.Findings;
 import io.murmur.backup.fit.Fit;
 import io.murmur.backup.fit.FitReport;
@@ -10,6 +9,7 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.RdbEntry;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -89,7 +89,8 @@ final class Survey {
     }
 
     private void lookUpPendingKeys() throws CommandFailed, InterruptedException {
-        session.existing(pendingLookups).forEach(key -> existing.add("a key that the cluster has already", key.toString()));
+        session.existing(pendingLookups)
+                .forEach(key -> existing.add("a key that the cluster has already", key.toString()));
         pendingLookups.clear();
     }
 

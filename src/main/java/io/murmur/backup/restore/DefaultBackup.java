@@ -3,9 +3,9 @@ package io.murmur.backup.restore;
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.DamagedFile;
 import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.load.KeyNames;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.backup.load.KeyNames;
 import java.io.IOException;
 
 /// Chooses the backup to restore if the user has not named one.
@@ -40,8 +40,8 @@ public final class DefaultBackup {
                     newest.keys() == 0 ? "the newest backup is empty" : "the target has backups of several clusters";
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    reason + "; nothing was restored. Choose one from bin/murmur backup list, such as:"
-                            + choice(newest) + choice(older));
+                    reason + "; nothing was restored. Choose one from bin/murmur backup list, such as:" + choice(newest)
+                            + choice(older));
         }
     }
 

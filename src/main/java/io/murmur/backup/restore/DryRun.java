@@ -1,8 +1,8 @@
 package io.murmur.backup.restore;
 
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.load.ExistingKeys;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.tool.CommandFailed;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.murmur.backup.restore;
 
 import io.murmur.backup.archive.ClusterState;
+import io.murmur.backup.load.TargetCluster;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.backup.load.TargetCluster;
 import java.io.PrintWriter;
 import java.util.List;
 

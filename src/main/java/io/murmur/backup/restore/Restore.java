@@ -1,8 +1,6 @@
 package io.murmur.backup.restore;
 
 import io.murmur.backup.archive.ClusterState;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.fit.Fit;
 import io.murmur.backup.fit.FitReport;
 import io.murmur.backup.load.ExistingKeys;
@@ -13,6 +11,8 @@ import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -98,7 +98,8 @@ public record Restore(
     /// Reads and checks all selected keys, and prints what the restore would do with them. A dry run also compares
     /// them with the existing keys.
     private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
-        Survey survey = new Survey(cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::printLine));
+        Survey survey = new Survey(
+                cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::printLine));
         DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::printLine));
         try {
             keys.forEach((source, key) -> {
@@ -185,7 +186,10 @@ public record Restore(
             LoadResult result = loader.finish();
             if (result.keys() > 0) {
                 progress.printLine("Restored " + KeyNames.count(result.loaded(), "fence")
-                        + (result.existed() == 0 ? "." : "; " + result.existed() + " more " + (result.existed() == 1 ? "is" : "are") + " higher in the cluster."));
+                        + (result.existed() == 0
+                                ? "."
+                                : "; " + result.existed() + " more " + (result.existed() == 1 ? "is" : "are")
+                                        + " higher in the cluster."));
             }
             return result;
         } finally {
@@ -207,7 +211,8 @@ public record Restore(
                 return loader.finish();
             } finally {
                 // Print the counts even after a failure, so that the user knows that the cluster has changed.
-                progress.printLine("Restored " + KeyNames.count(loader.progress().loaded()) + ".");
+                progress.printLine(
+                        "Restored " + KeyNames.count(loader.progress().loaded()) + ".");
                 long expired = loader.progress().expired() - survey.expired();
                 if (expired > 0) {
                     progress.printLine(KeyNames.count(expired) + " expired since the check.");

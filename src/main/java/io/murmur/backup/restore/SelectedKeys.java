@@ -4,11 +4,11 @@ import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.KeyReader;
 import io.murmur.backup.archive.Manifest;
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.load.Fence;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
+import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.util.List;
 

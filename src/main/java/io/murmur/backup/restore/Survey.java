@@ -1,12 +1,12 @@
 package io.murmur.backup.restore;
 
 import io.murmur.backup.archive.ClusterState;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.TextTable;
 import io.murmur.backup.fit.FitReport;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.TextTable;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,15 +1,15 @@
 package io.murmur.backup.restore;
 
 import io.murmur.backup.archive.ClusterState;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.export.Layout;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.tool.redis.Words;
-import io.murmur.resp.Reply;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.murmur.backup.restore;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.TargetSession;
-import io.murmur.tool.redis.Words;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.redis.Words;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -32,8 +32,8 @@ record BackupActions(CommandLine command) {
 
     /// Returns the actions for a subcommand of `murmur backup`.
     ///
-    /// @throws ParameterException if an option precedes the subcommand. Picocli passes such an option to the parent,
-    ///     so `backup --key-file KEY create TARGET` would otherwise write an unencrypted backup.
+    /// @throws ParameterException if an option precedes the subcommand. Picocli passes such an option to the
+    ///     parent, so `backup --key-file KEY create TARGET` would otherwise write an unencrypted backup.
     static BackupActions forSubcommand(CommandSpec subcommand) {
         ParseResult parent = subcommand.parent().commandLine().getParseResult();
         if (!parent.matchedOptions().isEmpty()) {
@@ -125,7 +125,8 @@ record BackupActions(CommandLine command) {
 
     private void report(OfflineCopy.Outcome outcome, Path copy) throws CommandFailed {
         switch (outcome) {
-            case OfflineCopy.Outcome.Intact(OfflineCopy.Summary summary) -> command.getOut().println(describe(summary, copy));
+            case OfflineCopy.Outcome.Intact(OfflineCopy.Summary summary) ->
+                command.getOut().println(describe(summary, copy));
             case OfflineCopy.Outcome.Refused(String message) -> throw new CommandFailed(ExitCode.REFUSED, message);
         }
     }

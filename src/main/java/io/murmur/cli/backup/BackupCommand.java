@@ -103,8 +103,7 @@ public final class BackupCommand implements Callable<Integer> {
     public Integer call() throws IOException, CommandFailed, InterruptedException {
         BackupActions actions = new BackupActions(spec.commandLine());
         if (keep != null && prune == null) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "--keep needs a command of its own: backup prune TARGET --keep N");
+            throw new CommandFailed(ExitCode.USAGE, "--keep needs a command of its own: backup prune TARGET --keep N");
         } else if (Stream.of(to, list, verify, prune).filter(Objects::nonNull).count() != 1
                 || (name != null && verify == null)) {
             throw usageError();

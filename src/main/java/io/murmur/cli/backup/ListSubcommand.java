@@ -12,10 +12,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /// `murmur backup list`: lists the complete backups in a target.
-@Command(
-        name = "list",
-        description = "Lists the backups in a target.",
-        mixinStandardHelpOptions = true)
+@Command(name = "list", description = "Lists the backups in a target.", mixinStandardHelpOptions = true)
 final class ListSubcommand implements Callable<Integer> {
 
     @Spec

@@ -13,10 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /// `murmur backup prune`: deletes old backups and the files that only they need.
-@Command(
-        name = "prune",
-        description = "Deletes old backups from a target.",
-        mixinStandardHelpOptions = true)
+@Command(name = "prune", description = "Deletes old backups from a target.", mixinStandardHelpOptions = true)
 final class PruneSubcommand implements Callable<Integer> {
 
     @Spec

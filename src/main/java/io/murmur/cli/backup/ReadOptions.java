@@ -2,12 +2,12 @@ package io.murmur.cli.backup;
 
 import io.murmur.backup.export.ClusterReader;
 import io.murmur.backup.export.ReadThrottle;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
-import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.tool.NodeClient;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeClient;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,10 +1,10 @@
 package io.murmur.cli.certificates;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.tls.CertificateAuthority;
 import io.murmur.tls.OwnKey;
 import io.murmur.tls.node.NodeHosts;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Creates a certificate authority, and uses it to sign certificates for nodes and clients.",
             "Each node or client gets NAME.pem and NAME-key.pem. Run the command again to add more. It"
-            + " reuses the authority and does not change existing files.",
+                    + " reuses the authority and does not change existing files.",
             "With --renew and no names, it renews the certificates that it has created."
         },
         mixinStandardHelpOptions = true)
@@ -50,19 +50,22 @@ public final class CertificatesCommand implements Callable<Integer> {
     @Option(names = "--folder", paramLabel = "FOLDER", description = "The directory for the files. Default: tls.")
     private Path folder = Path.of("tls");
 
-    @Option(names = "--client", paramLabel = "NAME", description = "Create a certificate for this client. May be repeated.")
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            description = "Create a certificate for this client. May be repeated.")
     private List<String> clients = List.of();
 
     @Option(
             names = "--renew",
             description = "Renew all certificates in the directory that its authority has signed, keeping their"
-            + " names and keys. Also renew the authority if it would expire before them.")
+                    + " names and keys. Also renew the authority if it would expire before them.")
     private boolean renew;
 
     @Parameters(
             paramLabel = "NODE=HOST",
             description = "A node's name and the host at which others reach it. Separate several hosts with"
-            + " commas. The certificate is also valid for localhost.")
+                    + " commas. The certificate is also valid for localhost.")
     private List<String> nodes = List.of();
 
     @Override
@@ -98,15 +101,17 @@ public final class CertificatesCommand implements Callable<Integer> {
             }
         }
         if (isNew) {
-            print("Each node needs " + AUTHORITY + ".pem and its own two files. Only the owner of a key file can read it,"
-            + " so give it to the user that runs the node (chown).");
+            print("Each node needs " + AUTHORITY
+                    + ".pem and its own two files. Only the owner of a key file can read it,"
+                    + " so give it to the user that runs the node (chown).");
         }
         return ExitCode.OK;
     }
 
     /// Describes the requested hosts that an existing certificate does not cover. Returns the end of a message, or
     /// an empty string if the certificate covers all hosts.
-    private static String describeMissingHosts(CertificateDirectory files, String name, List<String> hosts) throws IOException {
+    private static String describeMissingHosts(CertificateDirectory files, String name, List<String> hosts)
+            throws IOException {
         X509Certificate certificate = OwnKey.readCertificate(files.certificate(name));
         List<String> lacking = hosts.stream()
                 .filter(host -> new NodeHosts(List.of(host)).rejectionReason(certificate, host) != null)
@@ -125,7 +130,8 @@ public final class CertificatesCommand implements Callable<Integer> {
         if (!Files.isDirectory(folder) || !files.has(AUTHORITY)) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "there is no " + files.certificate(AUTHORITY) + "; set --folder to the directory in which this command created the certificates");
+                    "there is no " + files.certificate(AUTHORITY)
+                            + "; set --folder to the directory in which this command created the certificates");
         }
         List<String> names =
                 files.names().stream().filter(name -> !name.equals(AUTHORITY)).toList();
@@ -141,13 +147,16 @@ public final class CertificatesCommand implements Callable<Integer> {
         if (isExpiring) {
             authority = authority.renewed();
             files.replace(AUTHORITY, authority.own().certificate());
-            print(files, AUTHORITY, " renewed, until " + expiryDateOf(authority.own().certificate()));
+            print(
+                    files,
+                    AUTHORITY,
+                    " renewed, until " + expiryDateOf(authority.own().certificate()));
         }
         for (String name : names) {
             renew(name, authority, files);
         }
-        print("The keys are the same. Copy each file over the one that its node has: the node uses it for new connections"
-                + " within 10 s, without a restart.");
+        print("The keys are the same. Copy each file over the one that its node has: the node uses it for new"
+                + " connections within 10 s, without a restart.");
         if (isExpiring) {
             print("Copy " + AUTHORITY + ".pem to all nodes and clients before " + expiryDateOf(before)
                     + ", in any order: the old and the new one accept the same certificates.");

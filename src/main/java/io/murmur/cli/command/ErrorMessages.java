@@ -1,9 +1,9 @@
 package io.murmur.cli.command;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.storage.failure.FileErrors;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

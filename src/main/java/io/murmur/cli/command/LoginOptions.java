@@ -1,15 +1,15 @@
 package io.murmur.cli.command;
 
-import io.murmur.bytes.ByteOrderMark;
-import io.murmur.tool.Address;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
-import io.murmur.tool.NodeHttp;
 import io.murmur.access.rules.User;
+import io.murmur.bytes.ByteOrderMark;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.TlsFiles;
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeHttp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +35,9 @@ public final class LoginOptions {
             paramLabel = "NAME",
             defaultValue = "default",
             description = "The user to log in as, if the nodes require a password. The password is read from"
-            + " --password-file, the environment variable " + PASSWORD_VARIABLE + " or the node's configuration."
-            + " Default: default.")
+                    + " --password-file, the environment variable " + PASSWORD_VARIABLE
+                    + " or the node's configuration."
+                    + " Default: default.")
     private String user = "default";
 
     @Option(names = "--password-file", paramLabel = "FILE", description = "A file that contains only the password.")
@@ -46,8 +47,8 @@ public final class LoginOptions {
             names = "--config",
             paramLabel = "FILE",
             description = "The configuration file of a node on this machine. It provides the node's address, the"
-            + " certificates and the passwords. Default: /etc/murmur/murmur.conf, if it is readable and"
-            + " neither --address nor --authorities is given.")
+                    + " certificates and the passwords. Default: /etc/murmur/murmur.conf, if it is readable and"
+                    + " neither --address nor --authorities is given.")
     private @Nullable Path config;
 
     @Option(

@@ -1,6 +1,5 @@
 package io.murmur.cli.config;
 
-import io.murmur.tool.ExitCode;
 import io.murmur.node.access.OpenNodeCheck;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.EffectiveValue;
@@ -8,6 +7,7 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.Network;
 import io.murmur.node.transport.NetworkCheck;
 import io.murmur.node.watch.CertificateWatch;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -54,9 +54,9 @@ public final class ConfigCommand implements Callable<Integer> {
     @Command(
             name = "check",
             description = "Reports all problems of a configuration file, with the messages that a node would give"
-            + " at startup. The exit code is 0 if a new node would start with the file and be accepted by"
-            + " other nodes, otherwise 2. When run as root, it also reports files that the service user"
-            + " cannot read or write.",
+                    + " at startup. The exit code is 0 if a new node would start with the file and be accepted by"
+                    + " other nodes, otherwise 2. When run as root, it also reports files that the service user"
+                    + " cannot read or write.",
             mixinStandardHelpOptions = true)
     int check(@Parameters(paramLabel = "FILE", description = "The configuration.") Path file) throws Exception {
         NodeSettings settings = NodeSettings.load(file, environment);

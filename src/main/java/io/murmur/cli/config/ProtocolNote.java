@@ -29,7 +29,8 @@ final class ProtocolNote {
                 KEY + (isChosen ? " is " : " is not set, so it is ")
                         + protocol.name().toLowerCase(Locale.ROOT) + ": " + meaningOf(protocol),
                 "Once the cluster is formed, murmur plan namespace changes to or from raft or paxos only while the"
-                + " namespace has no keys. This setting is then ignored; murmur status shows the protocols in use.");
+                        + " namespace has no keys. This setting is then ignored; murmur status shows the protocols in"
+                        + " use.");
     }
 
     private static String meaningOf(ReplicationProtocol protocol) {

@@ -67,7 +67,8 @@ final class ServicePermissions {
         } else if ((unit == null || !unit.creates(data, existing))
                 && firstMissing(existing, List.of(new Permission('w', existing))) != null) {
             problems.add("murmur.node.data is " + data + ", which the user " + user.name()
-                    + " cannot create; name another directory, or run: install -d -o " + user.name() + " -m 700 " + data);
+                    + " cannot create; name another directory, or run: install -d -o " + user.name() + " -m 700 "
+                    + data);
         }
     }
 

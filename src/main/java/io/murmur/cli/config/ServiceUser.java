@@ -53,6 +53,10 @@ record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boo
             return user.equals(ROOT) ? null : new ServiceUser(user, Account.ofSystem(user), unit, true);
         }
         // If the account does not exist yet, assume that it will have only the permissions that all accounts have.
-        return new ServiceUser(DEFAULT_USER, Account.ofSystem(Account.exists(DEFAULT_USER) ? DEFAULT_USER : UNPRIVILEGED_USER), unit, false);
+        return new ServiceUser(
+                DEFAULT_USER,
+                Account.ofSystem(Account.exists(DEFAULT_USER) ? DEFAULT_USER : UNPRIVILEGED_USER),
+                unit,
+                false);
     }
 }

@@ -1,11 +1,11 @@
 package io.murmur.cli.databases;
 
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.server.http.status.NodeStatus;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.tool.NodeClient;
-import io.murmur.server.http.status.NodeStatus;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Shows whether clients can select the databases 1 to 15 in addition to database 0, and which"
-            + " programs were refused when they tried.",
+                    + " programs were refused when they tried.",
             "A cluster that was formed by an earlier version has only database 0 until --on enables the others."
-            + " Run that on the machine of a node, while all nodes are up."
+                    + " Run that on the machine of a node, while all nodes are up."
         })
 public final class DatabasesCommand implements Callable<Integer> {
 
@@ -80,7 +80,8 @@ public final class DatabasesCommand implements Callable<Integer> {
     ///
     /// @param seen the status of the node that was queried first, which is reused for that node
     /// @param needsAll whether an unreachable member is an error. If not, the member is left out
-    private List<NodeStatus> fetchStatuses(NodeStatus seen, boolean needsAll) throws CommandFailed, InterruptedException {
+    private List<NodeStatus> fetchStatuses(NodeStatus seen, boolean needsAll)
+            throws CommandFailed, InterruptedException {
         if (seen.cluster() == null) {
             throw new CommandFailed(ExitCode.FAILURE, "this node belongs to no cluster yet");
         }
@@ -97,7 +98,7 @@ public final class DatabasesCommand implements Callable<Integer> {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         member.name() + " cannot be reached; its clients would still have only database 0. Try again"
-                        + " when all nodes are up");
+                                + " when all nodes are up");
             }
         }
         return all;

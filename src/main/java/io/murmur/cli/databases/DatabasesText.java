@@ -1,8 +1,8 @@
 package io.murmur.cli.databases;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.Texts;
+import io.murmur.tool.TextTable;
 import java.util.List;
 
 /// Builds the output of `murmur databases`: which databases are available, and what changes when the numbered ones
@@ -21,8 +21,7 @@ final class DatabasesText {
         """;
 
     private static final String ON =
-            "Clients of the plain ports can select databases 0 to 15. Each database has its own"
- + " keys.\n";
+            "Clients of the plain ports can select databases 0 to 15. Each database has its own" + " keys.\n";
 
     private static final String OFF = """
         Clients can select database 0 only. It holds all keys of this cluster.

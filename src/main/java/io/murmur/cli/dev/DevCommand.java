@@ -1,26 +1,26 @@
 package io.murmur.cli.dev;
 
+import io.murmur.cli.command.CommandContext;
+import io.murmur.cli.process.GracefulExit;
 import io.murmur.lab.dev.DevDirectory;
 import io.murmur.lab.dev.PortCheck;
 import io.murmur.lab.dev.StatusDisplay;
 import io.murmur.lab.dev.Supervisor;
-import io.murmur.tool.Address;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
-import io.murmur.tool.NodeHttp;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
-import io.murmur.lab.local.LocalCluster;
 import io.murmur.lab.local.JavaCommand;
-import io.murmur.cli.command.CommandContext;
+import io.murmur.lab.local.LocalCluster;
 import io.murmur.lab.playground.PlaygroundServer;
-import io.murmur.cli.process.GracefulExit;
-import io.murmur.tool.PortProbe;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.storage.Directories;
 import io.murmur.tls.Certificates;
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeHttp;
+import io.murmur.tool.PortProbe;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs a cluster of three nodes on this machine, each in its own process. Ctrl-C stops them.",
             "The data is kept for the next start. To restart a node that was killed, run"
-            + " 'bin/murmur dev --node 2' in another terminal."
+                    + " 'bin/murmur dev --node 2' in another terminal."
         },
         mixinStandardHelpOptions = true)
 public final class DevCommand implements Callable<Integer> {
@@ -79,7 +79,7 @@ public final class DevCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "COUNT",
             description = "The number of nodes, 1 to " + DevDirectory.NODES_MAX
-            + ". Default: the size of the existing cluster, or " + NODES + " for a new one.")
+                    + ". Default: the size of the existing cluster, or " + NODES + " for a new one.")
     private @Nullable Integer count;
 
     @Option(
@@ -94,8 +94,7 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description =
-                    "Additional settings for all nodes. If they configure any namespace, the default namespace"
+            description = "Additional settings for all nodes. If they configure any namespace, the default namespace"
                     + " uses the protocol active unless they set another, as on a real node. Otherwise a new"
                     + " cluster uses raft.")
     private @Nullable Path sharedConfig;
@@ -122,8 +121,8 @@ public final class DevCommand implements Callable<Integer> {
         if (dataOptions != null && dataOptions.temporary) {
             return runTemporary();
         }
-        DevDirectory directory =
-                new DevDirectory(dataOptions == null || dataOptions.data == null ? Path.of("murmur-data") : dataOptions.data);
+        DevDirectory directory = new DevDirectory(
+                dataOptions == null || dataOptions.data == null ? Path.of("murmur-data") : dataOptions.data);
         return number == null ? runAll(directory) : restartNode(directory, number);
     }
 
@@ -134,7 +133,7 @@ public final class DevCommand implements Callable<Integer> {
     private int runTemporary() throws Exception {
         if (number != null) {
             throw usageError("--node starts a node of an existing cluster, and --temporary creates a new cluster;"
- + " give only one of them");
+                    + " give only one of them");
         }
         Path root = Files.createTempDirectory("murmur-");
         try {
@@ -155,7 +154,7 @@ public final class DevCommand implements Callable<Integer> {
         PortCheck.requireFree(
                 nodes,
                 "Stop the process that listens there (another 'bin/murmur dev'?), or choose other"
- + " ports, for example --base-port 8000.");
+                        + " ports, for example --base-port 8000.");
         boolean isNew = directory.size() == 0;
         directory.write(nodes, sharedConfig, context.environment(), directory.hasPlayground());
         for (DevNode node : nodes) {
@@ -177,7 +176,9 @@ public final class DevCommand implements Callable<Integer> {
         try (PlaygroundServer server =
                 new PlaygroundServer(cluster, PortProbe.bindError(DevNode.HOST, port) == null ? port : 0)) {
             return supervise(
-                    directory, cluster, ready + connectionHints(nodes, directory, server.address() + " (with the playground)"));
+                    directory,
+                    cluster,
+                    ready + connectionHints(nodes, directory, server.address() + " (with the playground)"));
         }
     }
 
@@ -284,7 +285,8 @@ public final class DevCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         StatusDisplay display = new StatusDisplay(out, context.isTerminal());
         NodeHttp http = httpOf(cluster.nodes().getFirst());
-        Supervisor supervisor = new Supervisor(display, new Supervisor.Messages(ready, again(directory)), cluster, http);
+        Supervisor supervisor =
+                new Supervisor(display, new Supervisor.Messages(ready, again(directory)), cluster, http);
         GracefulExit exit = new GracefulExit(context.process());
         return exit.run(
                 () -> {

@@ -1,7 +1,7 @@
 package io.murmur.cli.explain;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.Explanation;
+import io.murmur.tool.TextTable;
 import java.util.List;
 
 /// Formats the result of `murmur explain` for a key of a `raft` or `paxos` namespace.
@@ -45,7 +45,9 @@ final class ConsensusExplanationText {
         }
         text.append(replicas.text());
         explained.silent().forEach(replica -> text.append(replica).append(" did not answer\n"));
-        explained.declined().forEach((replica, why) -> text.append(replica + " cannot report the key: it is " + why + "\n"));
+        explained
+                .declined()
+                .forEach((replica, why) -> text.append(replica + " cannot report the key: it is " + why + "\n"));
         if (!led.agree()) {
             text.append("\nThe replicas differ, and no write explains it: bin/murmur verify says what to do.\n");
         }

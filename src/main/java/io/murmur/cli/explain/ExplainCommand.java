@@ -1,12 +1,12 @@
 package io.murmur.cli.explain;
 
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.server.http.status.Explanation;
+import io.murmur.server.http.status.StatusJson;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Json;
-import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.tool.NodeClient;
-import io.murmur.server.http.status.Explanation;
-import io.murmur.server.http.status.StatusJson;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Shows the versions of a key: which node wrote each version and when, which replicas have it, and"
-            + " why a read returns the value that it does. For a raft or paxos key, it shows what each"
-            + " replica holds.",
+                    + " why a read returns the value that it does. For a raft or paxos key, it shows what each"
+                    + " replica holds.",
             "Queries every replica of the key. The exit code is 0 if all return their copies, otherwise 1."
         })
 public final class ExplainCommand implements Callable<Integer> {

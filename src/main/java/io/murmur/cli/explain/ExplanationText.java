@@ -1,7 +1,7 @@
 package io.murmur.cli.explain;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.Explanation;
+import io.murmur.tool.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package io.murmur.cli.lab;
 
+import io.murmur.cli.command.CommandContext;
+import io.murmur.cli.process.GracefulExit;
 import io.murmur.lab.Lab;
 import io.murmur.lab.LabPage;
 import io.murmur.lab.LabResult;
 import io.murmur.lab.LabText;
 import io.murmur.lab.Progress;
+import io.murmur.lab.local.JavaCommand;
+import io.murmur.storage.Directories;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Json;
-import io.murmur.lab.local.JavaCommand;
-import io.murmur.cli.command.CommandContext;
-import io.murmur.cli.process.GracefulExit;
-import io.murmur.storage.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -83,8 +83,7 @@ public final class LabCommand implements Callable<Integer> {
         } else if (options.isInput(report)) {
             throw new CommandFailed(ExitCode.USAGE, "--report would overwrite the file of --round-trips");
         }
-        return new GracefulExit(context.process())
-                .run(() -> run(lab), Thread.currentThread()::interrupt, STOP_MILLIS);
+        return new GracefulExit(context.process()).run(() -> run(lab), Thread.currentThread()::interrupt, STOP_MILLIS);
     }
 
     private static void requireWritable(Path directory, String option) throws CommandFailed {

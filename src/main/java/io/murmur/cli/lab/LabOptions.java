@@ -7,9 +7,9 @@ import io.murmur.lab.Mix;
 import io.murmur.lab.Need;
 import io.murmur.lab.Network;
 import io.murmur.lab.RoundTripFile;
+import io.murmur.lab.probe.Protocol;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.lab.probe.Protocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +49,7 @@ final class LabOptions {
     @Option(
             names = "--round-trips",
             paramLabel = "FILE",
-            description =
-                    "A file with your own 3 to 5 locations. Each line has two locations and their round-trip"
+            description = "A file with your own 3 to 5 locations. Each line has two locations and their round-trip"
                     + " time in ms, such as: Paris, Berlin, 18")
     private @Nullable Path roundTrips;
 
@@ -105,7 +104,8 @@ final class LabOptions {
             names = "--protocols",
             paramLabel = "NAME",
             split = ",",
-            description = "The protocols to compare: active, passive, raft, paxos, two-phase, three-phase. Default: all.")
+            description =
+                    "The protocols to compare: active, passive, raft, paxos, two-phase, three-phase. Default: all.")
     private List<String> protocols = List.of();
 
     @Option(

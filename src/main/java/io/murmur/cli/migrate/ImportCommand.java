@@ -1,16 +1,16 @@
 package io.murmur.cli.migrate;
 
+import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.migrate.Import;
 import io.murmur.backup.migrate.ImportOutput;
 import io.murmur.backup.migrate.ImportSettings;
+import io.murmur.backup.migrate.source.SourceUrl;
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.storage.failure.FileErrors;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Json;
-import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.tool.NodeClient;
-import io.murmur.backup.load.TargetCluster;
-import io.murmur.backup.migrate.source.SourceUrl;
-import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -40,8 +40,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Imports the keys of an RDB file, or of a running Redis or Valkey.",
             "It first checks all keys. If some do not fit or already exist, it writes nothing unless"
-            + " an option says how to handle them. An import from a server follows all changes"
-            + " until you cut over, and then compares the values."
+                    + " an option says how to handle them. An import from a server follows all changes"
+                    + " until you cut over, and then compares the values."
         })
 public final class ImportCommand implements Callable<Integer> {
 

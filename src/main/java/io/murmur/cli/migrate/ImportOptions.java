@@ -16,7 +16,9 @@ final class ImportOptions {
     @Option(names = "--replace", description = "Overwrite keys that the cluster has already.")
     private boolean replaces;
 
-    @Option(names = "--keep-existing", description = "Skip keys that the cluster already has. Only for an import from a file.")
+    @Option(
+            names = "--keep-existing",
+            description = "Skip keys that the cluster already has. Only for an import from a file.")
     private boolean keepsExisting;
 
     @Mixin
@@ -51,13 +53,15 @@ final class ImportOptions {
     @Option(
             names = "--spool",
             paramLabel = "DIRECTORY",
-            description = "The directory that buffers the snapshot and the changes of Redis." + " Default: the temporary directory.")
+            description = "The directory that buffers the snapshot and the changes of Redis."
+                    + " Default: the temporary directory.")
     private @Nullable Path spool;
 
     @Option(
             names = "--source-authorities",
             paramLabel = "FILE",
-            description = "The certificates (PEM) of the authorities for a rediss:// server." + " Default: those that Java trusts.")
+            description = "The certificates (PEM) of the authorities for a rediss:// server."
+                    + " Default: those that Java trusts.")
     private @Nullable Path sourceAuthorities;
 
     boolean isJson() {

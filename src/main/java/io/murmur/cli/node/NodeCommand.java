@@ -1,10 +1,7 @@
 package io.murmur.cli.node;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.cli.process.GracefulExit;
 import io.murmur.cli.process.ParentWatch;
-import io.murmur.tool.PortProbe;
 import io.murmur.cli.process.ProcessControl;
 import io.murmur.node.access.OpenNodeCheck;
 import io.murmur.node.configuration.BadSettings;
@@ -14,6 +11,9 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.Network;
 import io.murmur.node.transport.NetworkCheck;
 import io.murmur.node.watch.CertificateWatch;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.PortProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         description = {
             "Runs one node until it receives SIGTERM or Ctrl-C.",
             "All configuration keys are documented in reference.conf. Each key can also be set by an"
-            + " environment variable, such as MURMUR_PORTS_REDIS for murmur.ports.redis."
+                    + " environment variable, such as MURMUR_PORTS_REDIS for murmur.ports.redis."
         },
         mixinStandardHelpOptions = true)
 public final class NodeCommand implements Callable<Integer> {
@@ -49,8 +49,8 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--accept-loss",
             description = "Start even though the data directory has lost data. The node gets a new incarnation,"
-            + " and its replicas do not count until other nodes have refilled them. Writes that only"
-            + " this node had are lost.")
+                    + " and its replicas do not count until other nodes have refilled them. Writes that only"
+                    + " this node had are lost.")
     private boolean acceptLoss;
 
     @Option(names = "--stop-with-parent", hidden = true, description = "Stop when standard input ends.")

@@ -1,14 +1,14 @@
 package io.murmur.cli.outages;
 
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.OutageDocument;
+import io.murmur.server.http.status.StatusJson;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Json;
-import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.tool.NodeClient;
-import io.murmur.server.http.status.NodeStatus;
-import io.murmur.server.http.status.OutageDocument;
-import io.murmur.server.http.status.StatusJson;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Shows when nodes could not reach each other, as each side saw it. For each outage, it shows"
-            + " what was written during it, what was fetched afterwards, how long the replicas took to"
-            + " converge, and what happened to keys that both sides wrote.",
+                    + " what was written during it, what was fetched afterwards, how long the replicas took to"
+                    + " converge, and what happened to keys that both sides wrote.",
             "Queries every node. The exit code is 0 if all respond and have converged again, otherwise 1."
         })
 public final class OutagesCommand implements Callable<Integer> {
@@ -123,7 +123,9 @@ public final class OutagesCommand implements Callable<Integer> {
     /// Returns whether the node has converged with every other node since their last outage.
     private static boolean hasConverged(OutageDocument history) {
         Set<String> seen = new HashSet<>();
-        return history.cuts().stream().filter(outage -> seen.add(outage.peer())).allMatch(outage -> outage.agreedSeconds() != null);
+        return history.cuts().stream()
+                .filter(outage -> seen.add(outage.peer()))
+                .allMatch(outage -> outage.agreedSeconds() != null);
     }
 
     private String text(List<OutageDocument> histories, List<String> silent, NodeStatus status) {
@@ -152,7 +154,10 @@ public final class OutagesCommand implements Callable<Integer> {
                 history.cluster(),
                 history.at(),
                 history.cuts().stream()
-                        .filter(outage -> starts || !outage.sinceStart() || outage.objects() > 0 || outage.agreedSeconds() == null)
+                        .filter(outage -> starts
+                                || !outage.sinceStart()
+                                || outage.objects() > 0
+                                || outage.agreedSeconds() == null)
                         .toList());
     }
 }

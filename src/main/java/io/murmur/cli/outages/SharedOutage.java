@@ -70,19 +70,24 @@ record SharedOutage(List<Observation> observations) {
     }
 
     Instant from() {
-        return observations.stream().map(Observation::from).min(Comparator.naturalOrder()).orElseThrow();
+        return observations.stream()
+                .map(Observation::from)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /// Returns the outcome for each listed key that was written on both sides.
     Map<String, String> conflicts() {
         Map<String, String> outcomes = new TreeMap<>();
-        observations.forEach(observation -> observation.cut().keys().forEach(key -> outcomes.put(key.key(), key.fate())));
+        observations.forEach(
+                observation -> observation.cut().keys().forEach(key -> outcomes.put(key.key(), key.fate())));
         return outcomes;
     }
 
     /// Returns whether more keys were written on both sides than are listed.
     boolean hasMoreConflicts() {
         return observations.stream()
-                .anyMatch(observation -> observation.cut().conflicts() > observation.cut().keys().size());
+                .anyMatch(observation ->
+                        observation.cut().conflicts() > observation.cut().keys().size());
     }
 }

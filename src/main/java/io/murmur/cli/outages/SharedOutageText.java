@@ -1,8 +1,8 @@
 package io.murmur.cli.outages;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.OutageDocument;
 import io.murmur.server.http.status.Texts;
+import io.murmur.tool.TextTable;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

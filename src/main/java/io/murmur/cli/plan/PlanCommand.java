@@ -1,11 +1,11 @@
 package io.murmur.cli.plan;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.tool.NodeClient;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeClient;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Changes a running cluster. Without an action, it shows the members, the draft and the progress"
-            + " of the running plan. Run it on the machine of any node."
+                    + " of the running plan. Run it on the machine of any node."
         },
         footer = {
             "",
@@ -79,7 +79,9 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--lost", description = "With leave: the nodes are permanently gone.")
     private boolean lost;
 
-    @Option(names = "--no-watch", description = "With commit: return immediately. The plan continues in the background.")
+    @Option(
+            names = "--no-watch",
+            description = "With commit: return immediately. The plan continues in the background.")
     private boolean noWatch;
 
     @Option(names = "--json", description = "Print the plan as JSON.")

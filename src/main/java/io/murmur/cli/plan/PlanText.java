@@ -1,8 +1,8 @@
 package io.murmur.cli.plan;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.Texts;
+import io.murmur.tool.TextTable;
 import java.util.List;
 
 /// Formats the members, the draft and the running plan of a cluster as human-readable text.

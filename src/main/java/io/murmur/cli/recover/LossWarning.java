@@ -1,7 +1,7 @@
 package io.murmur.cli.recover;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.RecoveryDocument;
+import io.murmur.tool.TextTable;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -28,8 +28,9 @@ final class LossWarning {
         remaining.forEach(node -> table.row(
                 List.of(node.node(), formatTime(node.newestWriteMillis()), node.lacksData() ? "lost data" : "whole")));
         gone.forEach(name -> table.row(List.of(name, "-", "permanently lost")));
-        LongSummaryStatistics newest =
-                remaining.stream().mapToLong(RecoveryDocument::newestWriteMillis).summaryStatistics();
+        LongSummaryStatistics newest = remaining.stream()
+                .mapToLong(RecoveryDocument::newestWriteMillis)
+                .summaryStatistics();
         return table.text()
                 + "Permanently lost: any writes and deletes after " + formatTime(newest.getMax())
                 + ", and earlier ones that none of these nodes holds"

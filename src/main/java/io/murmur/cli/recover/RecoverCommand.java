@@ -1,13 +1,13 @@
 package io.murmur.cli.recover;
 
-import io.murmur.tool.Address;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.tool.NodeClient;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.RecoveryDocument;
 import io.murmur.server.http.status.StatusJson;
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeClient;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -36,10 +36,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Continues with the remaining nodes after more data directories were lost than the cluster can"
-            + " tolerate.",
+                    + " tolerate.",
             "Name all running nodes, including those restored from a copy. The data directories"
- + " of all other nodes are declared permanently lost. Those nodes must rejoin with"
- + " empty data directories, and a disk that is found later is refused.",
+                    + " of all other nodes are declared permanently lost. Those nodes must rejoin with"
+                    + " empty data directories, and a disk that is found later is refused.",
             "Without --accept-loss, the command only shows what would be lost. Run it on the machine of a node."
         })
 public final class RecoverCommand implements Callable<Integer> {
@@ -58,7 +58,9 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "The names of the remaining nodes.")
     private List<String> nodes = List.of();
 
-    @Option(names = "--accept-loss", description = "Perform the recovery. Data that only the lost directories had is permanently lost.")
+    @Option(
+            names = "--accept-loss",
+            description = "Perform the recovery. Data that only the lost directories had is permanently lost.")
     private boolean acceptLoss;
 
     @Option(
@@ -66,7 +68,11 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "Continue even though running nodes have replaced the restored copies with newer data.")
     private boolean keepNewer;
 
-    @Option(names = "--wait", defaultValue = "300", paramLabel = "SECONDS", description = "How long to wait for the nodes to serve again. Default: 300.")
+    @Option(
+            names = "--wait",
+            defaultValue = "300",
+            paramLabel = "SECONDS",
+            description = "How long to wait for the nodes to serve again. Default: 300.")
     private int waitSeconds = 300;
 
     @Mixin
@@ -110,8 +116,9 @@ public final class RecoverCommand implements Callable<Integer> {
             out.println(
                     isDone
                             ? "The nodes serve reads and writes again."
-                            : "The nodes do not serve yet. The recovery continues in the background; murmur status shows its"
-                            + " progress. An empty node takes part only if its own murmur.cluster.nodes names it.");
+                            : "The nodes do not serve yet. The recovery continues in the background; murmur status"
+                                    + " shows its progress. An empty node takes part only if its own"
+                                    + " murmur.cluster.nodes names it.");
             out.flush();
             return isDone ? ExitCode.OK : ExitCode.FAILURE;
         }
@@ -135,8 +142,7 @@ public final class RecoverCommand implements Callable<Integer> {
         for (NodeStatus.Member member : status.members()) {
             Address address = Address.ofMember(member);
             if (nodes.contains(member.name()) && address == null) {
-                throw new CommandFailed(
-                        ExitCode.FAILURE, "the HTTP address of " + member.name() + " is not known yet");
+                throw new CommandFailed(ExitCode.FAILURE, "the HTTP address of " + member.name() + " is not known yet");
             } else if (nodes.contains(member.name()) && address != null) {
                 addresses.add(address);
             }
@@ -163,7 +169,8 @@ public final class RecoverCommand implements Callable<Integer> {
 
     /// Waits until the remaining nodes serve, and returns false if they do not in time. Prints what the nodes are
     /// waiting for whenever that changes.
-    private boolean awaitServing(List<Address> remaining, long recoveries, PrintWriter out) throws InterruptedException {
+    private boolean awaitServing(List<Address> remaining, long recoveries, PrintWriter out)
+            throws InterruptedException {
         long until = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
         Set<String> printed = Set.of();
         while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// replaced them.
 final class SupersededBackups {
 
-    private static final String ROLLBACK_ADVICE = "To go back to the copies, stop all nodes, restore every node again or empty its"
- + " data directory, and only then start them.";
+    private static final String ROLLBACK_ADVICE =
+            "To go back to the copies, stop all nodes, restore every node again or empty its"
+                    + " data directory, and only then start them.";
 
     private SupersededBackups() {}
 
@@ -33,8 +34,8 @@ final class SupersededBackups {
         String restored = namesOf(named, SupersededBackups::isRestored);
         return intact.isEmpty() || restored.isEmpty()
                 ? ""
-                : "The newer data of " + intact + " supersedes what was restored on " + restored + ". " + ROLLBACK_ADVICE
-                        + "\n";
+                : "The newer data of " + intact + " supersedes what was restored on " + restored + ". "
+                        + ROLLBACK_ADVICE + "\n";
     }
 
     private static boolean isSuperseded(RecoveryDocument node) {

@@ -1,20 +1,20 @@
 package io.murmur.cli.restore;
 
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.DamagedFile;
+import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.restore.DefaultBackup;
 import io.murmur.backup.restore.Restore;
 import io.murmur.backup.restore.RestoreSettings;
 import io.murmur.backup.restore.SelectedKeys;
-import io.murmur.backup.archive.Archive;
 import io.murmur.cli.backup.ArchiveOptions;
-import io.murmur.backup.archive.DamagedFile;
-import io.murmur.backup.archive.Manifest;
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.server.http.status.NodeStatus;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.tool.NodeClient;
-import io.murmur.backup.load.ProgressLine;
-import io.murmur.backup.load.TargetCluster;
-import io.murmur.server.http.status.NodeStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
@@ -57,7 +57,10 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "A directory or s3://BUCKET/PREFIX with online backups.")
     private String target = "";
 
-    @Option(names = "--backup", paramLabel = "NAME", description = "A name that 'murmur backup list' shows. Default: the newest backup.")
+    @Option(
+            names = "--backup",
+            paramLabel = "NAME",
+            description = "A name that 'murmur backup list' shows. Default: the newest backup.")
     private @Nullable String name;
 
     @Mixin

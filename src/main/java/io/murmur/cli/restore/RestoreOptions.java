@@ -17,7 +17,8 @@ final class RestoreOptions {
 
     @Option(
             names = "--users",
-            description = "Restore users even into the cluster that the backup was made from." + " This recreates deleted users.")
+            description = "Restore users even into the cluster that the backup was made from."
+                    + " This recreates deleted users.")
     private boolean wantsUsers;
 
     @Option(names = "--skip-users", description = "Do not restore users.")

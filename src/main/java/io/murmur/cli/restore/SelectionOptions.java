@@ -1,11 +1,11 @@
 package io.murmur.cli.restore;
 
-import io.murmur.backup.restore.Selection;
 import io.murmur.backup.archive.ClusterState;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
+import io.murmur.backup.restore.Selection;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;

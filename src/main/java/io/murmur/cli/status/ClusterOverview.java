@@ -1,8 +1,8 @@
 package io.murmur.cli.status;
 
-import io.murmur.tool.Address;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeStatus.Member;
+import io.murmur.tool.Address;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -115,7 +115,8 @@ record ClusterOverview(List<Row> rows) {
         List<Row> rows(Collection<Address> guessed) {
             List<Row> rows = new ArrayList<>();
             for (StatusResult.Received received : receivedById.values()) {
-                rows.add(new Row(received.status().node().name(), received.address().toString(), received.status(), "", true));
+                rows.add(new Row(
+                        received.status().node().name(), received.address().toString(), received.status(), "", true));
             }
             rows.addAll(silentMembers().values());
             for (StatusResult.Failed silent : silentByAddress.values()) {
@@ -151,7 +152,8 @@ record ClusterOverview(List<Row> rows) {
             return id != null
                     ? receivedById.containsKey(id)
                     : receivedById.values().stream()
-                            .anyMatch(received -> received.status().node().name().equals(member.name()));
+                            .anyMatch(
+                                    received -> received.status().node().name().equals(member.name()));
         }
 
         private Row row(Member member) {
@@ -161,7 +163,8 @@ record ClusterOverview(List<Row> rows) {
             }
             StatusResult.Failed silent = silentByAddress.get(address.toString());
             return silent == null
-                    ? new Row(member.name(), address.toString(), null, "a different node responds at that address", false)
+                    ? new Row(
+                            member.name(), address.toString(), null, "a different node responds at that address", false)
                     : new Row(member.name(), address.toString(), null, silent.reason(), silent.isThere());
         }
     }

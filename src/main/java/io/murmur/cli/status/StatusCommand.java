@@ -1,10 +1,10 @@
 package io.murmur.cli.status;
 
-import io.murmur.tool.Address;
 import io.murmur.cli.command.AddressConverter;
-import io.murmur.tool.CommandFailed;
 import io.murmur.cli.command.LoginOptions;
 import io.murmur.cli.command.TimeoutConverter;
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Shows how every node sees itself and the others.",
             "Queries the given nodes, and then the other members that they know. The exit code is 0 if all"
-            + " nodes respond and are ready and no partition has a replica on a lost node, otherwise 1."
+                    + " nodes respond and are ready and no partition has a replica on a lost node, otherwise 1."
         })
 public final class StatusCommand implements Callable<Integer> {
 
@@ -57,8 +57,7 @@ public final class StatusCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "TIME",
             converter = TimeoutConverter.class,
-            description =
-                    "How long to wait for each node, such as 500ms or 2s. Default: 10s for the nodes queried"
+            description = "How long to wait for each node, such as 500ms or 2s. Default: 10s for the nodes queried"
                     + " first, 2s for the others.")
     private @Nullable Duration timeout;
 

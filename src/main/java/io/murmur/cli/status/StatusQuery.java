@@ -1,9 +1,9 @@
 package io.murmur.cli.status;
 
-import io.murmur.tool.Address;
-import io.murmur.tool.NodeHttp;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
+import io.murmur.tool.Address;
+import io.murmur.tool.NodeHttp;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;

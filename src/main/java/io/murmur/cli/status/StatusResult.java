@@ -1,7 +1,7 @@
 package io.murmur.cli.status;
 
-import io.murmur.tool.Address;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.tool.Address;
 
 /// The result of requesting the status from one address.
 sealed interface StatusResult {

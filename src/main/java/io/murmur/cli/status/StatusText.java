@@ -1,8 +1,8 @@
 package io.murmur.cli.status;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.Texts;
+import io.murmur.tool.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

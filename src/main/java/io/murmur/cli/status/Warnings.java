@@ -86,7 +86,8 @@ final class Warnings {
         Map<String, List<String>> nodesByValue = new TreeMap<>();
         for (NodeStatus status : overview.answered()) {
             if (status.cluster() != null) {
-                nodesByValue.computeIfAbsent(value.apply(status.cluster()), _ -> new ArrayList<>())
+                nodesByValue
+                        .computeIfAbsent(value.apply(status.cluster()), _ -> new ArrayList<>())
                         .add(status.node().name());
             }
         }

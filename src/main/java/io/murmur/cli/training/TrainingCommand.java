@@ -2,13 +2,13 @@ package io.murmur.cli.training;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
-import io.murmur.tool.ExitCode;
 import io.murmur.cli.node.NodeLauncher;
 import io.murmur.cli.node.RefusedStart;
 import io.murmur.cli.node.RunningNode;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.storage.Directories;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,13 +1,13 @@
 package io.murmur.cli.transactions;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
-import io.murmur.tool.Json;
 import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.tool.NodeClient;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.TransactionsDocument;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.Json;
+import io.murmur.tool.NodeClient;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Lists the two-phase transactions that are blocked because their coordinator does not finish them.",
             "--resolve commits or aborts the transactions of one coordinator, based on the votes of their"
-            + " Raft groups. This is safe even if the coordinator is alive. Run the command on the machine"
-            + " of any running node. The exit code is 0 if all were resolved, otherwise 1."
+                    + " Raft groups. This is safe even if the coordinator is alive. Run the command on the machine"
+                    + " of any running node. The exit code is 0 if all were resolved, otherwise 1."
         })
 public final class TransactionsCommand implements Callable<Integer> {
 

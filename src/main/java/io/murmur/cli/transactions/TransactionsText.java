@@ -1,8 +1,8 @@
 package io.murmur.cli.transactions;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.Texts;
 import io.murmur.server.http.status.TransactionsDocument;
+import io.murmur.tool.TextTable;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,8 +1,8 @@
 package io.murmur.cli.verify;
 
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.ConsensusVerification;
 import io.murmur.server.http.status.Verification;
+import io.murmur.tool.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +36,7 @@ record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
         led.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
         int partitions =
                 led.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
-        String quick =
-                isPaxos ? "only checked whether replicas vote, no rows" : "only log positions compared, no rows";
+        String quick = isPaxos ? "only checked whether replicas vote, no rows" : "only log positions compared, no rows";
         String compared = read ? led.rows() + " rows compared" : quick;
         StringBuilder text = new StringBuilder((isPaxos ? "paxos namespaces: " : "namespaces with a leader: ")
                 + partitions
@@ -123,15 +122,15 @@ record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
             case Verification.AGREED, Verification.INCOMPLETE -> null;
             case "damaged" ->
                 "Some rows cannot be read. The node named above fetches them again once the other replicas are up"
-                + " and intact. Its log says what it is waiting for.";
+                        + " and intact. Its log says what it is waiting for.";
             default ->
                 isPaxos
                         ? "Replicas of paxos namespaces differ. They repair each other, which can take a minute or"
                                 + " two: verify again. If the same keys still differ, please report it."
                         : "Replicas that follow a leader differ, and this is not repaired automatically:"
- + " please report it. While the other nodes are up: stop the node that is wrong, move"
- + " the directory partitions out of its data directory, and start it. It fetches the"
- + " rows from the others.";
+                                + " please report it. While the other nodes are up: stop the node that is wrong, move"
+                                + " the directory partitions out of its data directory, and start it. It fetches the"
+                                + " rows from the others.";
         };
     }
 }

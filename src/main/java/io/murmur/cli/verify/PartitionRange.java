@@ -29,7 +29,7 @@ record PartitionRange(int from, int to) {
         }
         throw new IllegalArgumentException(
                 "\"" + text + "\" is not a range of partitions; give one number, such as 7, or two"
-                + " with the lower first, such as 0-15");
+                        + " with the lower first, such as 0-15");
     }
 
     /// Splits the range into parts of at most `size` partitions, in order.

@@ -1,10 +1,10 @@
 package io.murmur.cli.verify;
 
-import io.murmur.tool.Address;
-import io.murmur.tool.TextTable;
 import io.murmur.server.http.status.OutageDocument;
 import io.murmur.server.http.status.Texts;
 import io.murmur.server.http.status.Verification;
+import io.murmur.tool.Address;
+import io.murmur.tool.TextTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -127,17 +127,17 @@ final class VerificationText {
             case Verification.AGREED -> "All replicas agree.";
             case Verification.INCOMPLETE ->
                 "The replicas that were checked agree. Start the nodes that are down, or check fewer partitions"
-                + " at a time (--range), and verify again.";
+                        + " at a time (--range), and verify again.";
             case "unsettled" ->
                 "Only recently written keys differ, but some partitions were written to continuously; verify"
-                + " again when there are fewer writes.";
+                        + " again when there are fewer writes.";
             case "damaged" ->
                 "Some rows are corrupt; other replicas serve their keys. While those are up: stop the"
-                + " node named above, move the directory db out of its data directory, start it once with"
-                + " --accept-loss.";
+                        + " node named above, move the directory db out of its data directory, start it once with"
+                        + " --accept-loss.";
             default ->
                 "Replicas differ. Anti-entropy repairs the differences that it detects within seconds, so verify"
-                + " again. The keys that differ are listed above.";
+                        + " again. The keys that differ are listed above.";
         };
     }
 }

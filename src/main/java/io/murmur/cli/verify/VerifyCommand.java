@@ -1,14 +1,14 @@
 package io.murmur.cli.verify;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
-import io.murmur.tool.Json;
 import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.tool.NodeClient;
 import io.murmur.server.http.status.ConsensusVerification;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.Verification;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.Json;
+import io.murmur.tool.NodeClient;
 import java.io.PrintWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Checks that all replicas of each partition hold the same data.",
             "One node collects the partition clock and the Merkle root of every replica. Each replica also"
-            + " checks every row against its checksum, its index and its Merkle tree. Keys that differ"
-            + " are listed.",
+                    + " checks every row against its checksum, its index and its Merkle tree. Keys that differ"
+                    + " are listed.",
             "In raft and paxos namespaces, replicas compare their rows with each other.",
             "The exit code is 0 if all replicas agree and all rows are intact, otherwise 1."
         })

@@ -163,14 +163,16 @@ final class BootstrapConflicts {
         if (remembersVotes) {
             reasons.add("node " + name + " has a blank data directory but has seen cluster"
                     + " " + cluster + ", in which " + name
-                    + " has the id " + missing + "; start the nodes of that cluster. If it is permanently lost, empty the data"
- + " directory of " + name + " again");
+                    + " has the id " + missing
+                    + "; start the nodes of that cluster. If it is permanently lost, empty the data"
+                    + " directory of " + name + " again");
         }
     }
 
     private void checkCluster(String name, FormedCluster formed) {
         NodeId known = formed.idOf(self.name());
-        if (known == null && formed.lost().stream().anyMatch(lost -> lost.replacement().equals(self.name()))) {
+        if (known == null
+                && formed.lost().stream().anyMatch(lost -> lost.replacement().equals(self.name()))) {
             reasons.add("cluster " + formed.cluster() + " has yet to admit node " + self.name()
                     + " in place of a lost one; the node asks to join automatically");
         } else if (known == null && !terms.nodes().contains(name)) {
@@ -186,8 +188,9 @@ final class BootstrapConflicts {
         } else if (!known.equals(self.node())) {
             reasons.add(missing(self, formed.cluster(), known));
         } else if (!mayJoin(state.phase(), formed)) {
-            reasons.add("cluster " + formed.cluster() + " of node " + name + " has this data directory as a member, but the data directory has voted for another"
- + " cluster: it was rolled back; restore the newer one");
+            reasons.add("cluster " + formed.cluster() + " of node " + name
+                    + " has this data directory as a member, but the data directory has voted for another"
+                    + " cluster: it was rolled back; restore the newer one");
         }
     }
 
@@ -206,8 +209,9 @@ final class BootstrapConflicts {
     /// Returns the error message for a new data directory whose node name already belongs to a member of `cluster`.
     static String missing(Introduction self, ClusterId cluster, NodeId missing) {
         return "this data directory is blank and has the id " + self.node() + ", but in cluster " + cluster + " node "
-                + self.name() + " has the id " + missing + ". This node holds no replicas in that cluster and does not serve: restore the data"
- + " directory " + missing
+                + self.name() + " has the id " + missing
+                + ". This node holds no replicas in that cluster and does not serve: restore the data"
+                + " directory " + missing
                 + ", or a copy of it. If both are permanently lost, murmur plan replace " + self.name()
                 + " gives its replicas to this one; if most disks are lost, name the nodes that are left in murmur"
                 + " recover";

@@ -179,8 +179,7 @@ public final class BootstrapDecider
     private void ask(BootstrapDraft draft, String name, boolean hasNews) {
         draft.sendAfterDurable(
                 terms.placeOf(name),
-                new BootstrapMessage.Request(
-                        name, self, draft.state().answers().round(), hasNews, replyTo));
+                new BootstrapMessage.Request(name, self, draft.state().answers().round(), hasNews, replyTo));
     }
 
     /// Replies to another node's request. If the data directory belongs to another node name, no reply is sent,
@@ -206,7 +205,8 @@ public final class BootstrapDecider
 
     private void noticeRival(BootstrapDraft draft, Introduction sender) {
         PeerAnswers.Heard heard = draft.state().answers().inCurrentRound(sender.name());
-        boolean claimsOwnName = sender.name().equals(self.name()) && !sender.node().equals(self.node());
+        boolean claimsOwnName =
+                sender.name().equals(self.name()) && !sender.node().equals(self.node());
         boolean claimsPeerName = heard != null && !heard.peer().node().equals(sender.node());
         if (claimsOwnName || claimsPeerName) {
             draft.record(new BootstrapEvent.RivalHeard(sender.name(), sender.node()));

@@ -20,6 +20,8 @@ public record BootstrapLimits(long roundMillisMin, long roundMillisMax, long fou
     }
 
     public BootstrapLimits {
-        Invariant.check(roundMillisMin > 0 && roundMillisMin <= roundMillisMax, "the minimum round length must be positive and not above the maximum");
+        Invariant.check(
+                roundMillisMin > 0 && roundMillisMin <= roundMillisMax,
+                "the minimum round length must be positive and not above the maximum");
     }
 }

@@ -63,8 +63,8 @@ final class BootstrapView {
     }
 
     /// Checks the configuration of a member. A cluster keeps the settings with which it was formed, even if the
-    /// configuration changes later. However, a configuration that names none of the other members belongs to another
-    /// cluster.
+    /// configuration changes later. However, a configuration that names none of the other members belongs to
+    /// another cluster.
     private @Nullable String conflictWith(FormedCluster formed) {
         if (formed.epoch() > 1) {
             return formed.nameOf(self.node()) == null ? BootstrapStatus.outside(self.node(), formed) : null;

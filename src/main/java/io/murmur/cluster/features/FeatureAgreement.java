@@ -77,7 +77,8 @@ public final class FeatureAgreement {
 
     /// Returns the level that all members support. This node's data directory should be raised to it.
     public int supportedByAll() {
-        int lowest = others.values().stream().mapToInt(MemberLevels::supported).min().orElse(Feature.OWN_LEVEL);
+        int lowest =
+                others.values().stream().mapToInt(MemberLevels::supported).min().orElse(Feature.OWN_LEVEL);
         return Math.min(Feature.OWN_LEVEL, Math.max(common, lowest));
     }
 

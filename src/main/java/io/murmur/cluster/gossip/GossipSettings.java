@@ -22,8 +22,12 @@ public record GossipSettings(
     public static final GossipSettings DEFAULT = new GossipSettings(1, 64 * 1024, 64, 5, Safeguards.ALL);
 
     public GossipSettings {
-        Invariant.check(fanout > 0 && reportsPerRound > 0 && repeatPauses >= 0, "fanout and reportsPerRound must be positive, and repeatPauses not negative");
-        Invariant.check(messageBytesMax >= MESSAGE_BYTES_MIN, "a message must be able to hold the bucket hashes of a large cluster");
+        Invariant.check(
+                fanout > 0 && reportsPerRound > 0 && repeatPauses >= 0,
+                "fanout and reportsPerRound must be positive, and repeatPauses not negative");
+        Invariant.check(
+                messageBytesMax >= MESSAGE_BYTES_MIN,
+                "a message must be able to hold the bucket hashes of a large cluster");
     }
 
     /// Returns the number of bytes in a message that are available for reports.

@@ -39,7 +39,8 @@ final class RecentReports {
     /// has just sent them.
     List<AgedReport> toSend(GossipTable table, List<AgedReport> heard, Now now) {
         TreeMap<NodeId, Version> known = new TreeMap<>();
-        heard.forEach(received -> known.put(received.report().origin(), received.report().version()));
+        heard.forEach(received ->
+                known.put(received.report().origin(), received.report().version()));
         List<AgedReport> selected = new ArrayList<>();
         int bytes = 0;
         for (Map.Entry<NodeId, Long> each : learntInRound.sequencedEntrySet().reversed()) {

@@ -19,7 +19,8 @@ public record MembershipLimits(long heartbeatMillis, long unreachableMillis, lon
     private static final int HEARTBEATS_PER_DOUBT = 3;
 
     public MembershipLimits {
-        Invariant.check(heartbeatMillis > 0 && guardMillis > 0, "the heartbeat interval and the clock guard must be positive");
+        Invariant.check(
+                heartbeatMillis > 0 && guardMillis > 0, "the heartbeat interval and the clock guard must be positive");
         Invariant.check(
                 unreachableMillis >= HEARTBEATS_PER_SILENCE_MIN * heartbeatMillis,
                 () -> "a silence of " + unreachableMillis + " ms must span at least " + HEARTBEATS_PER_SILENCE_MIN

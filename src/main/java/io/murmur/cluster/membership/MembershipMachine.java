@@ -107,7 +107,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     @Override
     public void on(MembershipInput input, Now now, Outputs<Void> out) {
         Invariant.check(
-                (published == null) == input instanceof MembershipInput.Started, "membership must be started exactly once, before any other input");
+                (published == null) == input instanceof MembershipInput.Started,
+                "membership must be started exactly once, before any other input");
         noticeStall(now);
         switch (input) {
             case MembershipInput.Started(var own) -> start(own, now, out);

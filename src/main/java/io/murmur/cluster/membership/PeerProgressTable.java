@@ -44,8 +44,7 @@ public record PeerProgressTable(SortedMap<NodeId, PeerProgress> byNode) implemen
         BytesReader in = new BytesReader(bytes);
         int format = in.u8();
         if (format != FORMAT) {
-            throw new MalformedBytes(
-                    "peer progress tables of format " + format + " are not known to this version");
+            throw new MalformedBytes("peer progress tables of format " + format + " are not known to this version");
         }
         SortedMap<NodeId, PeerProgress> read = new TreeMap<>();
         for (int left = in.count(in.remaining()); left > 0; left--) {

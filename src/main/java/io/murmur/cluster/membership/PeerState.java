@@ -81,7 +81,8 @@ final class PeerState {
     ///
     /// @return whether it is the first heartbeat, or comes from another process than the previous one
     boolean accept(Heartbeat heartbeat, long senderWallMillis, Now now) {
-        boolean isNewProcess = last == null || last.self().boot() != heartbeat.self().boot();
+        boolean isNewProcess =
+                last == null || last.self().boot() != heartbeat.self().boot();
         if (isNewProcess) {
             clock.clear();
             suspicion = null;

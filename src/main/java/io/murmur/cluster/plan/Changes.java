@@ -106,8 +106,9 @@ final class Changes {
         } else if (isReachable(member)) {
             next.put(member.in(State.LEAVING));
         } else {
-            throw new PlanRefused(member.name() + " cannot be reached, so it cannot hand over its data; start it, or add --lost if its"
- + " data is permanently lost");
+            throw new PlanRefused(member.name()
+                    + " cannot be reached, so it cannot hand over its data; start it, or add --lost if its"
+                    + " data is permanently lost");
         }
     }
 
@@ -149,8 +150,9 @@ final class Changes {
             if (left < set.nodes().size()
                     && left < Quorums.majorityOf(set.nodes().size())) {
                 throw new PlanRefused("without " + name + " some partitions have " + left + " of "
-                        + set.nodes().size() + " replicas left, which may lack acknowledged writes; restore its data directory or a"
- + " copy of it, or use murmur recover to continue with the remaining data");
+                        + set.nodes().size()
+                        + " replicas left, which may lack acknowledged writes; restore its data directory or a"
+                        + " copy of it, or use murmur recover to continue with the remaining data");
             }
         }
     }
@@ -158,8 +160,8 @@ final class Changes {
     private static int parseWeight(String text) {
         int weight = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
         if (weight < 1 || weight > WEIGHT_MAX) {
-            throw new PlanRefused(
-                    "a weight is a whole number from 1 to " + WEIGHT_MAX + "; the usual one is " + Member.DEFAULT_WEIGHT);
+            throw new PlanRefused("a weight is a whole number from 1 to " + WEIGHT_MAX + "; the usual one is "
+                    + Member.DEFAULT_WEIGHT);
         }
         return weight;
     }

@@ -48,8 +48,10 @@ public final class Orders {
     public static void requireNoPlan(FormedCluster last) {
         Planning.Plan plan = last.planning().plan();
         if (plan != null) {
-            throw new PlanRefused("replicas and namespaces change only while no other plan runs, but this plan is running: "
-                    + Steps.describe(plan) + ". Wait for it with murmur plan watch, or end it with murmur plan abort");
+            throw new PlanRefused(
+                    "replicas and namespaces change only while no other plan runs, but this plan is running: "
+                            + Steps.describe(plan)
+                            + ". Wait for it with murmur plan watch, or end it with murmur plan abort");
         }
     }
 
@@ -115,7 +117,7 @@ public final class Orders {
             if (last.partitionMap().involves(one.was().node())) {
                 throw new PlanRefused(one.was().name()
                         + " is permanently lost, so its replicas must be rebuilt; pause the plan, or add"
- + " changes to it");
+                        + " changes to it");
             }
         }
         next.sets = Moves.aborted(last.partitionMap());
@@ -174,8 +176,9 @@ public final class Orders {
             throw new PlanRefused("the data directory of " + name + " is that of " + last.nameOf(applicant.node())
                     + ", or a copy of it; a new node needs an empty one");
         } else if (last.idOf(name) != null) {
-            throw new PlanRefused("the cluster has a node " + name + " with another data directory. If that directory is permanently lost, murmur plan"
- + " replace " + name
+            throw new PlanRefused("the cluster has a node " + name
+                    + " with another data directory. If that directory is permanently lost, murmur plan"
+                    + " replace " + name
                     + " gives its replicas to this one. For murmur recover, add this node to its own"
                     + " murmur.cluster.nodes instead, and restart it");
         } else if (last.members().size() >= ClusterTerms.NODES_MAX) {

@@ -157,7 +157,8 @@ public final class Placement {
                 }
             }
         }
-        Invariant.check(flow.fill(SOURCE, SINK) == partitions * replicas, "the shares must have capacity for all replicas");
+        Invariant.check(
+                flow.fill(SOURCE, SINK) == partitions * replicas, "the shares must have capacity for all replicas");
         return Arrays.stream(edges)
                 .map(row -> IntStream.range(0, count)
                         .filter(place -> flow.carries(row[place]))

@@ -3,17 +3,17 @@ package io.murmur.consensus.audit;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupMessage.AskDigests;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
+import io.murmur.consensus.group.message.GroupMessage.AuditMessage;
 import io.murmur.consensus.group.message.GroupMessage.Condition;
 import io.murmur.consensus.group.message.GroupMessage.Digests;
 import io.murmur.consensus.group.message.GroupMessage.Held;
-import io.murmur.consensus.group.message.GroupMessage.AuditMessage;
 import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
 import io.murmur.consensus.group.message.GroupMessage.ToAuditor;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
-import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
+import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +50,12 @@ final class AuditRequest {
     /// @param hasLog true for Raft, and false for Paxos, which has no leader to wait for
     /// @param responsive the replicas that have replied so far, or that may still reply
     AuditRequest(
-            long number, AuditMessage message, long minApplied, boolean hasLog, Collection<NodeId> replicas, Set<NodeId> responsive) {
+            long number,
+            AuditMessage message,
+            long minApplied,
+            boolean hasLog,
+            Collection<NodeId> replicas,
+            Set<NodeId> responsive) {
         this.hasLog = hasLog;
         this.responsive = responsive;
         this.number = number;

@@ -38,7 +38,8 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
 
     /// Creates an inquiry that has not begun yet.
     ///
-    /// @param hasLog true for Raft and false for Paxos. Paxos replicas may differ until they have repaired each other
+    /// @param hasLog true for Raft and false for Paxos. Paxos replicas may differ until they have repaired each
+    ///     other
     /// @param skipped the nodes that are not asked
     public KeyInquiry(
             GroupId group,
@@ -71,7 +72,8 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
 
     private void ask(long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
-        AuditRequest next = new AuditRequest(number, new AskHeld(number, List.of(key)), applied, hasLog, asked, responsive);
+        AuditRequest next =
+                new AuditRequest(number, new AskHeld(number, List.of(key)), applied, hasLog, asked, responsive);
         request = next;
         next.ask(now, out);
     }

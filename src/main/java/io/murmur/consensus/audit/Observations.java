@@ -40,9 +40,10 @@ final class Observations {
     /// reported the same row at some time, or if the row has changed at every replica.
     boolean isKeepingUp() {
         return all.stream()
-                        .anyMatch(
-                                one -> last.keySet().stream().allMatch(replica -> hasReported(replica, one.row()::isSame)))
-                || last.entrySet().stream().allMatch(one -> hasReported(one.getKey(), row -> !row.isSame(one.getValue())));
+                        .anyMatch(one ->
+                                last.keySet().stream().allMatch(replica -> hasReported(replica, one.row()::isSame)))
+                || last.entrySet().stream()
+                        .allMatch(one -> hasReported(one.getKey(), row -> !row.isSame(one.getValue())));
     }
 
     private boolean hasReported(NodeId replica, Predicate<HeldRow> fits) {

@@ -127,14 +127,22 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
 
     private void askForPage(Now now, Outputs<?> out) {
         long number = correlations.next();
-        ask(Phase.PAGE, new AuditRequest(number, new AskDigests(number, after), 0, hasLog, remaining, responsive), now, out);
+        ask(
+                Phase.PAGE,
+                new AuditRequest(number, new AskDigests(number, after), 0, hasLog, remaining, responsive),
+                now,
+                out);
     }
 
     /// Requests the rows of the keys whose digests have differed.
     private void checkSuspects(Phase next, long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
         List<Key> keys = List.copyOf(suspects.keySet());
-        ask(next, new AuditRequest(number, new AskHeld(number, keys), applied, hasLog, remaining, responsive), now, out);
+        ask(
+                next,
+                new AuditRequest(number, new AskHeld(number, keys), applied, hasLog, remaining, responsive),
+                now,
+                out);
     }
 
     private void ask(Phase next, AuditRequest asked, Now now, Outputs<?> out) {
@@ -194,7 +202,8 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         } else {
             checks++;
             classify(held);
-            isSettled = hasLog ? phase == Phase.SECOND_CHECK || (comparesRows && suspects.isEmpty()) : suspects.isEmpty();
+            isSettled =
+                    hasLog ? phase == Phase.SECOND_CHECK || (comparesRows && suspects.isEmpty()) : suspects.isEmpty();
         }
         if (isSettled) {
             endPage(now, out);
@@ -231,7 +240,10 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
             }
         });
         if (suspects.size() > KEYS_PER_REQUEST_MAX) {
-            endPageAt(suspects.keySet().stream().skip(KEYS_PER_REQUEST_MAX - 1).findFirst().orElseThrow());
+            endPageAt(suspects.keySet().stream()
+                    .skip(KEYS_PER_REQUEST_MAX - 1)
+                    .findFirst()
+                    .orElseThrow());
         }
     }
 

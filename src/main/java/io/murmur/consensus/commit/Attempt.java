@@ -3,16 +3,16 @@ package io.murmur.consensus.commit;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.state.LockedRows;
-import io.murmur.consensus.group.state.StagedChanges;
 import io.murmur.consensus.group.message.TimedVote;
 import io.murmur.consensus.group.message.TransactionHeader;
 import io.murmur.consensus.group.message.TransactionStep;
+import io.murmur.consensus.group.state.LockedRows;
+import io.murmur.consensus.group.state.StagedChanges;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
-import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
@@ -84,7 +84,8 @@ final class Attempt {
         this.isInOrder = isInOrder;
         this.isTimed = request.hasTransactionTime(header.home())
                 && dependencies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME);
-        this.rows = new RemoteRows(operation, header.home(), dependencies.host()::runningNanos, dependencies.runMillisMax());
+        this.rows = new RemoteRows(
+                operation, header.home(), dependencies.host()::runningNanos, dependencies.runMillisMax());
     }
 
     void begin() {
@@ -211,7 +212,8 @@ final class Attempt {
     private Workspace open() {
         rows.beginRun();
         CommandEnvironment surroundings = dependencies.host().surroundingsOf(header.home());
-        return new Workspace(rows, rows.wallMillis(), surroundings, dependencies.random(), dependencies.changeBytesMax());
+        return new Workspace(
+                rows, rows.wallMillis(), surroundings, dependencies.random(), dependencies.changeBytesMax());
     }
 
     private Reply execute(Workspace keys) {
@@ -324,7 +326,10 @@ final class Attempt {
             abortAtHome(() -> request.answer(CommitMeter.Event.FAILED, DISK_FULL));
         } else if (dependencies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
             choose(Intent.COMMIT);
-            dependencies.decisions().get().commit(header, dependencies.host(), () -> commitLogged(reply), request::giveUp);
+            dependencies
+                    .decisions()
+                    .get()
+                    .commit(header, dependencies.host(), () -> commitLogged(reply), request::giveUp);
         } else {
             commitLogged(reply);
         }
@@ -336,7 +341,8 @@ final class Attempt {
     private void abortAtHome(Runnable ifAborted) {
         BiConsumer<Resolution, Rounds.Round> decided = (resolution, _) -> {
             if (resolution == Resolution.ABORTED
-                    || (resolution == Resolution.ENDED && !dependencies.safeguards().has(Safeguard.PROVE_ABORT))) {
+                    || (resolution == Resolution.ENDED
+                            && !dependencies.safeguards().has(Safeguard.PROVE_ABORT))) {
                 ifAborted.run();
             } else {
                 request.giveUp();
@@ -352,7 +358,10 @@ final class Attempt {
                         || !dependencies.safeguards().has(Safeguard.DECISION_IS_SYNCED),
                 "a two-phase commit must be logged before it is announced");
         request.timeline().add(Stage.DECIDE);
-        endAtHome(true, (_, round) -> request.timeline().add(Stage.COMMIT, round), round -> answerAfterCommit(reply, round));
+        endAtHome(
+                true,
+                (_, round) -> request.timeline().add(Stage.COMMIT, round),
+                round -> answerAfterCommit(reply, round));
         if (!operation.awaitsCommit()) {
             request.answer(CommitMeter.Event.COMMITTED, reply);
         }
@@ -375,7 +384,8 @@ final class Attempt {
                 case UNDECIDED -> request.giveUp();
             }
         };
-        endAtHome(true, decided, round -> committed.forEach(committedReply -> answerAfterCommit(committedReply, round)));
+        endAtHome(
+                true, decided, round -> committed.forEach(committedReply -> answerAfterCommit(committedReply, round)));
     }
 
     private void answerAfterCommit(Reply reply, Rounds.Round round) {

@@ -1,9 +1,9 @@
 package io.murmur.consensus.commit;
 
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.Moment;
 import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.engine.keys.AwaitCommand;
@@ -119,11 +119,18 @@ final class ClientTransaction {
             Function<GroupId, GroupOperation> steps,
             Consumer<Rounds.Round> then) {
         long leftMillis = (deadlineNanos - dependencies.host().now().nanos()) / NANOS_PER_MILLI;
-        dependencies.rounds()
-                .send(groups, steps, client, (int) Math.max(leftMillis, ROUND_MILLIS_MIN), this::countReplyBytes, round -> {
-                    timeline.add(stage, round);
-                    then.accept(round);
-                });
+        dependencies
+                .rounds()
+                .send(
+                        groups,
+                        steps,
+                        client,
+                        (int) Math.max(leftMillis, ROUND_MILLIS_MIN),
+                        this::countReplyBytes,
+                        round -> {
+                            timeline.add(stage, round);
+                            then.accept(round);
+                        });
     }
 
     private boolean countReplyBytes(long bytes) {
@@ -214,7 +221,8 @@ final class ClientTransaction {
         }
         long leftMillis = blocked.timeoutMillis() == 0 ? 0 : blocked.timeoutMillis() - waitedMillis;
         Set<GroupId> waiting = new TreeSet<>(items.keySet());
-        items.forEach((group, own) -> dependencies.rounds()
+        items.forEach((group, own) -> dependencies
+                .rounds()
                 .await(
                         group,
                         AwaitCommand.of(own, leftMillis),

@@ -1,16 +1,16 @@
 package io.murmur.consensus.commit;
 
 import io.murmur.cluster.namespace.CommitProtocol;
-import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.caller.GroupRequest;
-import io.murmur.consensus.group.leader.GroupSettings;
-import io.murmur.consensus.group.caller.Served;
-import io.murmur.consensus.group.state.StagedChanges;
 import io.murmur.consensus.group.message.TransactionHeader;
 import io.murmur.consensus.group.message.TransactionId;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.state.StagedChanges;
 import io.murmur.engine.Engine;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
@@ -117,7 +117,8 @@ public final class Coordinator {
     }
 
     public boolean needsTicks() {
-        return dependencies.termination().needsTicks() || dependencies.recovery().needsTicks();
+        return dependencies.termination().needsTicks()
+                || dependencies.recovery().needsTicks();
     }
 
     public void tick() {

@@ -2,10 +2,10 @@ package io.murmur.consensus.commit;
 
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.caller.CallerStep;
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;

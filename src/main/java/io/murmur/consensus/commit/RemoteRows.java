@@ -2,17 +2,17 @@ package io.murmur.consensus.commit;
 
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.state.LockedRows;
-import io.murmur.consensus.group.state.StagedChanges;
 import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.message.TransactionStep;
+import io.murmur.consensus.group.state.LockedRows;
+import io.murmur.consensus.group.state.StagedChanges;
 import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.StoredKeys;
-import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
@@ -193,7 +193,8 @@ final class RemoteRows implements StoredKeys {
             if (location == null && !rows.containsKey(key) && !HiddenKeys.isScript(key)) {
                 throw notSupported();
             } else if (location == null || HiddenKeys.isPage(location.row())) {
-                changes.computeIfAbsent(group, _ -> new LinkedHashMap<>()).put(location == null ? key : location.row(), item);
+                changes.computeIfAbsent(group, _ -> new LinkedHashMap<>())
+                        .put(location == null ? key : location.row(), item);
             } else if (Pages.numberIn(item) - lastPages.getOrDefault(group, 0L) > TransactionStep.PAGE_NUMBERS) {
                 throw tooLarge();
             }

@@ -1,9 +1,9 @@
 package io.murmur.consensus.commit;
 
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.LookupTable;
 import io.murmur.resp.Replies;
@@ -88,8 +88,8 @@ final class Rounds {
 
     /// Sends an operation to each of the given groups, and calls `then` when all requests have ended.
     ///
-    /// @param acceptsBytes is called once with the size of each reply. If it returns false, the reply is replaced by
-    ///     [#DROPPED]
+    /// @param acceptsBytes is called once with the size of each reply. If it returns false, the reply is replaced
+    ///     by [#DROPPED]
     void send(
             Collection<GroupId> groups,
             Function<GroupId, GroupOperation> operations,
@@ -124,12 +124,23 @@ final class Rounds {
             int timeoutMillis,
             BooleanSupplier isAwaited,
             Consumer<Vote> then) {
-        send(group, new GroupOperation.Command(command), client, true, timeoutMillis, new PendingRequest(then, isAwaited));
+        send(
+                group,
+                new GroupOperation.Command(command),
+                client,
+                true,
+                timeoutMillis,
+                new PendingRequest(then, isAwaited));
     }
 
     /// Sends one request. Each request has its own connection number, so that it never waits behind another request.
     private void send(
-            GroupId group, GroupOperation operation, Client client, boolean blocks, int timeoutMillis, PendingRequest waiting) {
+            GroupId group,
+            GroupOperation operation,
+            Client client,
+            boolean blocks,
+            int timeoutMillis,
+            PendingRequest waiting) {
         long number = ++lastNumber;
         pending.put(number, waiting);
         host.call(group, new GroupRequest(number, number, client, blocks, operation), timeoutMillis);

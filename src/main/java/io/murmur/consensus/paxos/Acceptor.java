@@ -55,8 +55,8 @@ final class Acceptor {
     }
 
     /// Returns whether this acceptor may vote. It may if it remembers everything that it ever promised and accepted,
-    /// or if a [Sweep] has filled it since. A joining replica must have been filled for the current move, because its
-    /// rows may be left from an earlier move.
+    /// or if a [Sweep] has filled it since. A joining replica must have been filled for the current move, because
+    /// its rows may be left from an earlier move.
     boolean isVoter() {
         Ledger.AcceptorState state = ledger.state();
         return state.memory() == Ledger.Memory.WHOLE
@@ -123,7 +123,8 @@ final class Acceptor {
             store(request.key(), accepted, request.proposal());
             // Report the writer only for the next version. Versions that this replica has missed may have had other
             // writers.
-            context.step.changed(request.key(), request.proposal().version() == held.version() + 1 ? request.writer() : 0);
+            context.step.changed(
+                    request.key(), request.proposal().version() == held.version() + 1 ? request.writer() : 0);
         }
         return new PaxosMessage.Accepted(request.requestId());
     }
@@ -221,7 +222,8 @@ final class Acceptor {
         minPromise = minPromise.max(new Ballot(request.terms().active(), 0, 0, 0));
         raiseCeiling(minPromise);
         persist(ledger.state()
-                .atLeast(Ballot.NONE, request.terms().reserved(), request.terms().purgeHistory()));
+                .atLeast(
+                        Ballot.NONE, request.terms().reserved(), request.terms().purgeHistory()));
         Ledger.AcceptorState state = ledger.state();
         return new PaxosMessage.Page(
                 request.requestId(),

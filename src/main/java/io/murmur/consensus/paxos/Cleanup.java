@@ -122,7 +122,9 @@ final class Cleanup {
         } else if (candidate.missing().remove(from) && candidate.missing().isEmpty()) {
             candidates.remove(answer.requestId());
             acceptor.purge(purge);
-            context.all().stream().filter(node -> !node.equals(context.self)).forEach(node -> context.step.send(node, purge));
+            context.all().stream()
+                    .filter(node -> !node.equals(context.self))
+                    .forEach(node -> context.step.send(node, purge));
         }
     }
 }

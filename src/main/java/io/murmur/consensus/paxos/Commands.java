@@ -1,8 +1,8 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.leader.SeenCommands;
 import io.murmur.consensus.group.leader.WaitQueues;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.machine.Key;
@@ -55,7 +55,8 @@ final class Commands {
     ///
     /// @param purgeHistory the history of purged registers, as a majority knows it
     /// @return the commands that were also removed because the batch took too long. They belong to the next batch
-    List<Command> execute(List<Command> batch, Register register, PurgeHistory purgeHistory, Execution.Effects effects) {
+    List<Command> execute(
+            List<Command> batch, Register register, PurgeHistory purgeHistory, Execution.Effects effects) {
         long began = context.step.runningNanos();
         List<Command> all = List.copyOf(batch);
         batch.clear();
@@ -125,7 +126,8 @@ final class Commands {
         Now now = context.step.now();
         long nanos = context.step.runningNanos();
         for (Command command : batch) {
-            Reply refusal = command.isProposed || command.submit.mayHaveRun() ? NAMESPACE_CHANGING_UNKNOWN : NAMESPACE_CHANGING;
+            Reply refusal =
+                    command.isProposed || command.submit.mayHaveRun() ? NAMESPACE_CHANGING_UNKNOWN : NAMESPACE_CHANGING;
             context.step.send(command.node(), command.decided(isOpen ? command.outcome.reply() : refusal, nanos));
             GroupMessage.Waiter waiter = command.submit.waiter();
             if (waiter != null) {

@@ -1,21 +1,21 @@
 package io.murmur.consensus.paxos;
 
 import io.murmur.consensus.group.caller.BlockedCalls;
+import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
 import io.murmur.engine.Sequenced;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.StoredKeys;
-import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -162,7 +162,8 @@ final class Execution {
         }
     }
 
-    private static void applyChanges(Map<Key, @Nullable Item> changes, Workspace keys, Register register, Effects effects) {
+    private static void applyChanges(
+            Map<Key, @Nullable Item> changes, Workspace keys, Register register, Effects effects) {
         changes.forEach(register::put);
         effects.notices().addAll(keys.notices());
         effects.lookups().add(keys.lookups());

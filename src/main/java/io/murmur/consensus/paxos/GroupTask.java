@@ -74,7 +74,8 @@ final class GroupTask {
     void decline() {
         if (!isDone) {
             isDone = true;
-            context.step.send(command.node(), new GroupMessage.Declined(command.submit.attemptId(), false, context.self));
+            context.step.send(
+                    command.node(), new GroupMessage.Declined(command.submit.attemptId(), false, context.self));
         }
     }
 }

@@ -189,6 +189,10 @@ public final class Ledger {
     private static AcceptorState readState(BytesReader in) {
         Memory[] all = Memory.values();
         return new AcceptorState(
-                all[in.count(all.length - 1)], in.varint(), Ballot.readFrom(in), in.varint(), PurgeHistory.readFrom(in));
+                all[in.count(all.length - 1)],
+                in.varint(),
+                Ballot.readFrom(in),
+                in.varint(),
+                PurgeHistory.readFrom(in));
     }
 }

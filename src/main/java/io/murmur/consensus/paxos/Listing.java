@@ -1,8 +1,8 @@
 package io.murmur.consensus.paxos;
 
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.snapshot.KeyPages;
 import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.snapshot.KeyPages;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.resp.Reply;
@@ -68,8 +68,8 @@ final class Listing implements GroupTask.Work {
         if (current != null && (needsMajority ? current.hasMajority() : current.has(context.self))) {
             task.survey = null;
             current.registers()
-                    .forEach((key, copies) ->
-                            addOrRead(key, needsMajority ? copies.agreedBy(context.replicas()) : copies.at(context.self)));
+                    .forEach((key, copies) -> addOrRead(
+                            key, needsMajority ? copies.agreedBy(context.replicas()) : copies.at(context.self)));
             if (page.isEmpty()) {
                 answer(0, true);
             }
@@ -82,7 +82,8 @@ final class Listing implements GroupTask.Work {
         }
         if (isBelowLimits()) {
             int rows = (int) Math.min(rowsMax - scanned, Math.max(keysMax, PAGE_ROWS_MIN));
-            task.survey = new Survey(context, PaxosMessage.Terms.NONE, new WantedRows(position, rows, databases), List.of());
+            task.survey =
+                    new Survey(context, PaxosMessage.Terms.NONE, new WantedRows(position, rows, databases), List.of());
         } else {
             answer(position.hash() + 1, false);
         }

@@ -1,14 +1,14 @@
 package io.murmur.consensus.paxos;
 
 import io.murmur.consensus.group.caller.BlockedCalls;
-import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
-import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Requester;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
@@ -82,7 +82,11 @@ public final class PaxosCaller implements Requester {
         private boolean wasSilent;
 
         private PendingCommand(
-                GroupRequest call, GroupMessage.@Nullable Waiter waiter, long number, long deadlineNanos, Target target) {
+                GroupRequest call,
+                GroupMessage.@Nullable Waiter waiter,
+                long number,
+                long deadlineNanos,
+                Target target) {
             this.call = call;
             this.waiter = waiter;
             this.number = number;
@@ -162,7 +166,8 @@ public final class PaxosCaller implements Requester {
 
     private void begin(GroupRequest call, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
         Target target = Target.of(call.operation(), call.client().database(), table);
-        PendingCommand command = new PendingCommand(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis), target);
+        PendingCommand command =
+                new PendingCommand(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis), target);
         pending.put(command.number, command);
         PendingCommand earlier = lastOfSequence.put(command.sequence(), command);
         if (earlier == null) {
@@ -188,9 +193,7 @@ public final class PaxosCaller implements Requester {
     }
 
     private void send(PendingCommand command, CallerStep step) {
-        Invariant.check(
-                !command.isHeld,
-                "a command must wait for earlier commands of its connection on the same key");
+        Invariant.check(!command.isHeld, "a command must wait for earlier commands of its connection on the same key");
         NodeId preferredProposer = preferredProposer(step);
         NodeId proposer = preferredProposer != null ? preferredProposer : voters.get(command.attempt % voters.size());
         command.proposer = proposer;
@@ -201,7 +204,13 @@ public final class PaxosCaller implements Requester {
         step.send(
                 proposer,
                 new GroupMessage.Submit(
-                        name, oldest().number, 0, mustBeStored(command), call.client(), command.waiter, call.operation()));
+                        name,
+                        oldest().number,
+                        0,
+                        mustBeStored(command),
+                        call.client(),
+                        command.waiter,
+                        call.operation()));
     }
 
     /// Returns whether the proposer must record this command in the register even if it changes nothing. Otherwise an
@@ -247,7 +256,8 @@ public final class PaxosCaller implements Requester {
             case GroupMessage.Decided decided -> {
                 PendingCommand command = find(decided.attemptId());
                 // A read has no effect, so the reply to any of its attempts is valid.
-                if (command != null && (command.target.use() == Target.Use.READ || isLastAttempt(command, decided.attemptId()))) {
+                if (command != null
+                        && (command.target.use() == Target.Use.READ || isLastAttempt(command, decided.attemptId()))) {
                     answer(command, from, decided, step);
                 }
             }
@@ -300,7 +310,11 @@ public final class PaxosCaller implements Requester {
             barriers.remove(command.target.key(), command.number);
         } else if (command.waiter != null) {
             blocked.answered(
-                    command.call.id(), decided.reply(), servedBy(from, decided, roundTripNanos), command.unanswered > 0, step);
+                    command.call.id(),
+                    decided.reply(),
+                    servedBy(from, decided, roundTripNanos),
+                    command.unanswered > 0,
+                    step);
         } else {
             step.answer(command.call.id(), decided.reply(), servedBy(from, decided, roundTripNanos));
         }
@@ -348,7 +362,8 @@ public final class PaxosCaller implements Requester {
         for (PendingCommand command : pending.values()) {
             NodeId proposer = command.proposer;
             if (proposer == null) {
-                if (!command.isHeld && step.now().hasReached(command.sentNanos + settings.retryDelayMillis() * NANOS_PER_MILLI)) {
+                if (!command.isHeld
+                        && step.now().hasReached(command.sentNanos + settings.retryDelayMillis() * NANOS_PER_MILLI)) {
                     send(command, step);
                 }
             } else if (isTakenOver(command, proposer, step) || isLost(command, proposer, step)) {

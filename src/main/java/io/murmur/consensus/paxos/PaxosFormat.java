@@ -31,10 +31,13 @@ public final class PaxosFormat {
     public static void write(Message message, BytesWriter out) {
         switch ((PaxosMessage) message) {
             case PaxosMessage.Read request -> begin(READ, request, out);
-            case PaxosMessage.Prepare request -> request.known().writeTo(request.ballot().writeTo(begin(PREPARE, request, out)));
+            case PaxosMessage.Prepare request ->
+                request.known().writeTo(request.ballot().writeTo(begin(PREPARE, request, out)));
             case PaxosMessage.Accept request
             when request.writer() != 0 ->
-                request.proposal().writeTo(begin(ACCEPT_OF_WRITER, request, out)).i64(request.writer());
+                request.proposal()
+                        .writeTo(begin(ACCEPT_OF_WRITER, request, out))
+                        .i64(request.writer());
             case PaxosMessage.Accept request -> request.proposal().writeTo(begin(ACCEPT, request, out));
             case PaxosMessage.Purge(var epoch, var key, var ballot, var purgeHistory) ->
                 purgeHistory.writeTo(ballot.writeTo(out.u8(PURGE).varint(epoch).bytes(key.bytes())));

@@ -111,7 +111,12 @@ final class Proposer {
     private PurgeHistory purgeHistory = PurgeHistory.NONE;
     private long id;
 
-    Proposer(ReplicaContext context, Acceptor acceptor, LocalAcceptor localAcceptor, Commands commands, PaxosDependencies dependencies) {
+    Proposer(
+            ReplicaContext context,
+            Acceptor acceptor,
+            LocalAcceptor localAcceptor,
+            Commands commands,
+            PaxosDependencies dependencies) {
         this.context = context;
         this.acceptor = acceptor;
         this.localAcceptor = localAcceptor;
@@ -191,7 +196,8 @@ final class Proposer {
             context.step.count(PaxosMeter.Event.PREPARE);
             ask(
                     queue,
-                    new PaxosMessage.Prepare(context.nextRequestId(), context.epoch(), queue.key, highest, held.ballot()),
+                    new PaxosMessage.Prepare(
+                            context.nextRequestId(), context.epoch(), queue.key, highest, held.ballot()),
                     held);
         }
     }
@@ -232,20 +238,24 @@ final class Proposer {
         queue.batch.forEach(command -> command.isProposed |= command.outcome.hasEffect());
         Invariant.check(ballot.proposer() == id, "a proposer must use only its own ballots of this epoch");
         Invariant.check(
-                queue.proposed == null || ballot.isAfter(queue.proposed),
-                "a retried batch must use a later ballot");
+                queue.proposed == null || ballot.isAfter(queue.proposed), "a retried batch must use a later ballot");
         queue.proposed = ballot;
         long purgeMillis = context.step.now().wallMillis() + context.settings.purgeMillis();
         Proposal next = register.propose(ballot, base.version() + 1, purgeMillis);
         context.step.count(PaxosMeter.Event.ACCEPT);
-        ask(queue, new PaxosMessage.Accept(context.nextRequestId(), context.epoch(), queue.key, next, writerOf(queue)), next);
+        ask(
+                queue,
+                new PaxosMessage.Accept(context.nextRequestId(), context.epoch(), queue.key, next, writerOf(queue)),
+                next);
     }
 
     private static long writerOf(KeyQueue queue) {
-        long writer =
-                queue.batch.isEmpty() ? 0 : queue.batch.getFirst().submit.client().writer();
+        long writer = queue.batch.isEmpty()
+                ? 0
+                : queue.batch.getFirst().submit.client().writer();
         boolean isAlone = writer != 0
-                && queue.batch.stream().allMatch(command -> command.submit.client().writer() == writer)
+                && queue.batch.stream()
+                        .allMatch(command -> command.submit.client().writer() == writer)
                 && queue.effects.lookups().stream().noneMatch(Lookups::hasExpired);
         return isAlone ? writer : 0;
     }

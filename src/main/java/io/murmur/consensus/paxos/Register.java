@@ -2,8 +2,8 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
@@ -199,7 +199,8 @@ final class Register {
     /// gets no reply.
     private void limitReplies() {
         while (callers.values().stream().mapToLong(CallerReplies::replyBytes).sum() > REPLY_BYTES_MAX) {
-            CallerReplies largest = Collections.max(callers.values(), Comparator.comparingLong(CallerReplies::replyBytes));
+            CallerReplies largest =
+                    Collections.max(callers.values(), Comparator.comparingLong(CallerReplies::replyBytes));
             largest.forgetBelow(largest.end());
         }
     }

@@ -41,7 +41,11 @@ final class Survey {
                 context.step.send(
                         node,
                         new PaxosMessage.AskPage(
-                                request.requestId(), request.epoch(), request.terms(), request.rows(), withValues.contains(node)));
+                                request.requestId(),
+                                request.epoch(),
+                                request.terms(),
+                                request.rows(),
+                                withValues.contains(node)));
             }
         }
     }

@@ -166,7 +166,8 @@ final class Sweep {
             survey = new Survey(context, new PaxosMessage.Terms(era, 0, purgeHistory), NO_ROWS, List.of());
         } else if (next == null) {
             end();
-        } else if ((!context.isBeingCopied() || context.step.mayCopy()) && node.tryAcquirePermit(this, context.step.now())) {
+        } else if ((!context.isBeingCopied() || context.step.mayCopy())
+                && node.tryAcquirePermit(this, context.step.now())) {
             after = next;
             purgesBefore = acceptor.purges();
             var rows = new WantedRows(after, context.settings.pageRows());
@@ -211,7 +212,9 @@ final class Sweep {
                                 .orElse(0);
                 // The lost disks may have known later eras, and their backups may be used in the next recovery. The
                 // wall time is later than those eras.
-                era = purpose == Purpose.RECOVER ? Math.max(era, context.step.now().wallMillis()) : era;
+                era = purpose == Purpose.RECOVER
+                        ? Math.max(era, context.step.now().wallMillis())
+                        : era;
                 phase = Phase.RESERVE_ERA;
             }
             case RESERVE_ERA -> phase = Phase.PAGES;

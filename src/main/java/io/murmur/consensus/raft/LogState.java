@@ -96,8 +96,8 @@ public final class LogState {
     }
 
     /// Returns whether a replay has skipped entries because their predecessors were missing, and no later record has
-    /// supplied them. If entries were copied to the end of the node's log, a replay may start with such a gap, but it
-    /// must not end with one.
+    /// supplied them. If entries were copied to the end of the node's log, a replay may start with such a gap, but
+    /// it must not end with one.
     public boolean hasGap() {
         return hasGap;
     }

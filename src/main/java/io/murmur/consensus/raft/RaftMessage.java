@@ -19,8 +19,9 @@ public sealed interface RaftMessage extends Message {
     ///
     /// @param lastIndex the index of the candidate's last entry
     /// @param lastTerm the term of that entry
-    /// @param isPreVote whether the candidate only asks if it would be elected, before it starts a term (section 9.6
-    ///     of Ongaro's dissertation). This keeps a replica that was cut off from deposing the leader when it returns
+    /// @param isPreVote whether the candidate only asks if it would be elected, before it starts a term (section
+    ///     9.6 of Ongaro's dissertation). This keeps a replica that was cut off from deposing the leader when it
+    ///     returns
     record AskVote(long term, long lastIndex, long lastTerm, boolean isPreVote) implements RaftMessage {
 
         @Override
@@ -52,8 +53,8 @@ public sealed interface RaftMessage extends Message {
     /// @param previousTerm the term of that entry
     /// @param entries the new entries, which may be none
     /// @param commitIndex the leader's commit index
-    /// @param heldByAll the highest index that all followers have acknowledged. No replica needs to keep the entries
-    ///     up to it for another replica
+    /// @param heldByAll the highest index that all followers have acknowledged. No replica needs to keep the
+    ///     entries up to it for another replica
     /// @param round a confirmation round, or 0 if none is pending. The follower acknowledges a round immediately,
     ///     which confirms that the sender is still the leader
     record Append(

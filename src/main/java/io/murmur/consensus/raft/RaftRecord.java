@@ -30,7 +30,8 @@ public sealed interface RaftRecord {
     /// Records that the disk may have lost votes or entries, because it was replaced or rolled back. The replica is a
     /// learner until it has installed a snapshot.
     ///
-    /// @param count the number of suspensions including this one. It keeps a replay from suspending the replica again
+    /// @param count the number of suspensions including this one. It keeps a replay from suspending the replica
+    ///     again
     record Suspended(long count) implements RaftRecord {}
 
     /// Records that a suspended replica has become the leader, and is a member again. This is possible only after an

@@ -288,8 +288,8 @@ public final class RaftReplica {
     /// help to elect the remaining replica that has the newest log.
     ///
     /// The new leader needs the votes of all remaining replicas, so none of them has a newer log. Votes that were
-    /// stored on a lost disk no longer matter: a candidate that relied on them is gone, and does not return with its
-    /// old disk.
+    /// stored on a lost disk no longer matter: a candidate that relied on them is gone, and does not return with
+    /// its old disk.
     public void recover(Set<NodeId> remaining) {
         survivors = new TreeSet<>(remaining);
         isRecovering = !state.isMember();
@@ -305,7 +305,8 @@ public final class RaftReplica {
     /// Returns the voters whose disks survived the last recovery. If none survived, returns all voters, which then
     /// start with an empty log.
     private List<NodeId> survivingVoters() {
-        List<NodeId> survivingVoters = replicas.voters().stream().filter(survivors::contains).toList();
+        List<NodeId> survivingVoters =
+                replicas.voters().stream().filter(survivors::contains).toList();
         return survivingVoters.isEmpty() ? replicas.voters() : survivingVoters;
     }
 
@@ -373,13 +374,15 @@ public final class RaftReplica {
     }
 
     private boolean mayLead() {
-        return (state.isMember() || (isRecovering && survivingVoters().contains(self))) && !self.equals(replicas.joining());
+        return (state.isMember() || (isRecovering && survivingVoters().contains(self)))
+                && !self.equals(replicas.joining());
     }
 
     /// Makes sure that the group gets a working leader. Starts a pre-vote if this replica may lead and knows no
     /// responsive leader.
     ///
-    /// @param isUnanswered whether the known leader has left requests unanswered. This replica then probes the leader
+    /// @param isUnanswered whether the known leader has left requests unanswered. This replica then probes the
+    ///     leader
     public void requireLeader(boolean isUnanswered, RaftStep step) {
         // Do not campaign while a vote waits for its sync. A candidate would never send that vote.
         if (role instanceof Role.Follower following && mayLead() && following.candidate == null) {
@@ -446,8 +449,8 @@ public final class RaftReplica {
     /// Prepares a request for a snapshot. During a recovery, records that the snapshot may be incomplete
     /// ([RaftRecord.EarlySnapshot]).
     ///
-    /// @return whether the leader may send the snapshot immediately. If false, the leader must first make sure that a
-    ///     vote which this replica may have forgotten is harmless
+    /// @return whether the leader may send the snapshot immediately. If false, the leader must first make sure that
+    ///     a vote which this replica may have forgotten is harmless
     public boolean prepareSnapshotRequest(RaftStep step) {
 
         if (isRecovering && membership().earlyTerm() < state.term()) {
@@ -737,7 +740,8 @@ public final class RaftReplica {
     }
 
     /// Grants a pre-vote if this replica could vote for the candidate and has no working leader.
-    private void replyToPreVote(NodeId from, RaftMessage.AskVote ask, boolean mayVote, boolean isLogUpToDate, RaftStep step) {
+    private void replyToPreVote(
+            NodeId from, RaftMessage.AskVote ask, boolean mayVote, boolean isLogUpToDate, RaftStep step) {
         boolean hasLeader = hasLeader(from, step);
         boolean isGranted = !hasLeader && mayVote && ask.term() > state.term();
         long term = isGranted ? ask.term() : state.term();
@@ -850,7 +854,8 @@ public final class RaftReplica {
                         node.equals(self) || (campaign.votes.contains(node) && !campaign.provisional.contains(node)));
         return !isProven
                 && (survivors.isEmpty()
-                        || survivingVoters().stream().anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node)));
+                        || survivingVoters().stream()
+                                .anyMatch(node -> !node.equals(self) && !campaign.votes.contains(node)));
     }
 
     /// Returns whether a recovery has not yet given this replica the whole log, so that its vote is provisional.
@@ -874,7 +879,8 @@ public final class RaftReplica {
                     new RaftMessage.Compacted(state.term(), entries.baseIndex(), entries.termAt(entries.baseIndex())));
             return;
         }
-        List<LogEntry> batch = maySendEntries(follower) ? entries.from(follower.next, settings.appendBytesMax()) : List.of();
+        List<LogEntry> batch =
+                maySendEntries(follower) ? entries.from(follower.next, settings.appendBytesMax()) : List.of();
         long round = follower.round < leading.round ? leading.round : 0;
         sendTo(
                 step,
@@ -954,8 +960,8 @@ public final class RaftReplica {
     }
 
     /// Advances the commit index to the highest index that a majority has on disk. Entries of earlier terms are
-    /// committed only together with the first entry of this term. A later leader can still replace such an entry even
-    /// if a majority has it (section 5.4.2 of the Raft paper).
+    /// committed only together with the first entry of this term. A later leader can still replace such an entry
+    /// even if a majority has it (section 5.4.2 of the Raft paper).
     private void commit(Leader leading) {
         long held = leading.heldByMajority(disk.index(), null);
         boolean isOwnTerm = held >= leading.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
@@ -1086,7 +1092,8 @@ public final class RaftReplica {
             boolean isHeld = entry.index() <= entries.baseIndex()
                     || (entry.index() <= entries.lastIndex() && entries.termAt(entry.index()) == entry.term());
             if (!isHeld
-                    || (entry.index() > commitIndex && !settings.safeguards().has(Safeguard.TRUNCATE_ONLY_ON_CONFLICT))) {
+                    || (entry.index() > commitIndex
+                            && !settings.safeguards().has(Safeguard.TRUNCATE_ONLY_ON_CONFLICT))) {
                 Invariant.check(entry.index() > commitIndex, () -> entry + " would replace a committed entry");
                 write(new RaftRecord.Entries(sent.subList(i, sent.size())), step);
                 return;

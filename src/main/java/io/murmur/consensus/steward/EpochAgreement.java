@@ -95,8 +95,8 @@ public final class EpochAgreement {
     /// - After a recovery, the stewards must be replaced by surviving nodes.
     /// - This node may have forgotten a promise, and needs an epoch of its own before it can act as an acceptor
     ///   again. After the first epoch this applies to every member, because any member may become a steward.
-    /// - This steward has accepted an epoch, but has not learned the decision. The only node that knows the decision
-    ///   may have left the cluster in that epoch. A new proposal finds the chosen value.
+    /// - This steward has accepted an epoch, but has not learned the decision. The only node that knows the
+    ///   decision may have left the cluster in that epoch. A new proposal finds the chosen value.
     public boolean needsEpoch(Recovery recovery) {
         if (isRecovering(recovery)) {
             return acceptorsAfter(recovery).contains(self.node());
@@ -118,8 +118,8 @@ public final class EpochAgreement {
     }
 
     /// Returns whether this node may reply as an acceptor. A silent steward replies to the proposal of a recovery
-    /// only after it has learned of that recovery. If the epoch were decided earlier, the steward would not recognize
-    /// it as the epoch that ends its silence.
+    /// only after it has learned of that recovery. If the epoch were decided earlier, the steward would not
+    /// recognize it as the epoch that ends its silence.
     private boolean mayAnswer(boolean isForRecovery, Recovery known) {
         return !isSilent() || (isForRecovery && isRecovering(known));
     }

@@ -11,8 +11,8 @@ public record Promise(long incarnation, long epoch, Acceptor acceptor) {
 
     /// Returns the state of a data directory without a stored promise.
     ///
-    /// @param incarnation the directory's own incarnation, or 0 if it has lost data and may therefore have forgotten
-    ///     a promise
+    /// @param incarnation the directory's own incarnation, or 0 if it has lost data and may therefore have
+    ///     forgotten a promise
     public static Promise none(long incarnation) {
         return new Promise(incarnation, 0, Acceptor.NEW);
     }

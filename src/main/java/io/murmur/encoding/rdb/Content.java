@@ -8,15 +8,20 @@ import java.util.SequencedMap;
 
 /// The decoded content of a `DUMP` payload. It is the value of a key as clients see it, without version information.
 public sealed interface Content
-        permits Content.Text, Content.Elements, Content.ExpiringHash, Content.Items, StreamContent, Content.Unsupported {
+        permits Content.Text,
+                Content.Elements,
+                Content.ExpiringHash,
+                Content.Items,
+                StreamContent,
+                Content.Unsupported {
 
     /// A string, which may also be a number or the bytes of a HyperLogLog.
     record Text(Value value) implements Content {}
 
     /// A set, hash or sorted set.
     ///
-    /// @param entries the elements by name; there is at least one. Each name maps to the value of a hash field, to the
-    ///     score of a member (a big-endian IEEE 754 double), or to [Value#EMPTY] for a member of a set
+    /// @param entries the elements by name; there is at least one. Each name maps to the value of a hash field, to
+    ///     the score of a member (a big-endian IEEE 754 double), or to [Value#EMPTY] for a member of a set
     record Elements(KeyType type, SequencedMap<Value, Value> entries) implements Content {}
 
     /// A hash in which at least one field has an expiry time. Other hashes are [Elements].

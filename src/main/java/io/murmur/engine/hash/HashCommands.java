@@ -151,7 +151,8 @@ public final class HashCommands {
         long count = RandomElements.countOf(call.request(), "WITHVALUES");
         List<Hash.Named> drawn = hash(call).draw(count);
         return call.request().size() > 3
-                ? CollectionReplies.pairs(shown(drawn, true, true), call.client().isResp3())
+                ? CollectionReplies.pairs(
+                        shown(drawn, true, true), call.client().isResp3())
                 : CollectionReplies.oneOrAll(call, shown(drawn, true, false));
     }
 }

@@ -59,8 +59,7 @@ public final class ListingCommands {
     }
 
     private static Reply names(List<Key> keys) {
-        return new Reply.Array(
-                keys.stream().map(key -> Reply.bulk(key.name())).toList());
+        return new Reply.Array(keys.stream().map(key -> Reply.bulk(key.name())).toList());
     }
 
     private static List<Key> matching(Invocation call, GlobPattern pattern) {
@@ -122,9 +121,7 @@ public final class ListingCommands {
                 break;
             }
         }
-        return next == 0
-                ? Reply.array(Reply.number(deleted))
-                : Reply.array(Reply.number(deleted), Reply.number(next));
+        return next == 0 ? Reply.array(Reply.number(deleted)) : Reply.array(Reply.number(deleted), Reply.number(next));
     }
 
     /// Aborts the command unless this partition has all keys that can match the pattern. Otherwise the client would

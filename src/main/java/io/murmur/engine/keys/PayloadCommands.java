@@ -81,8 +81,8 @@ final class PayloadCommands {
         }
         long expiresAt = options.expiryOf(call.request(), keys.wallMillis(), Item.NEVER);
         int bytesMax = Math.clamp(keys.gatherableBytes(), 0, Integer.MAX_VALUE);
-        Content content =
-                DumpReader.readAnyType(call.request().at(3), new DumpLimits(bytesMax, bytesMax / Workspace.OVERHEAD_BYTES));
+        Content content = DumpReader.readAnyType(
+                call.request().at(3), new DumpLimits(bytesMax, bytesMax / Workspace.OVERHEAD_BYTES));
         Runnable store = prepare(call, content);
         if (Math.min(expiresAt, HashPayload.lastExpiryOf(content)) <= keys.wallMillis()) {
             call.delete(key);

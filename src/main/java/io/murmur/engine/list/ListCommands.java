@@ -66,7 +66,9 @@ public final class ListCommands {
         }
         long count = size == 3 ? call.count(2) : 1;
         Elements list = list(call, 1);
-        return size == 3 && !list.exists() ? Replies.NULL_ARRAY : CollectionReplies.oneOrAll(call, take(list, isLeft, count));
+        return size == 3 && !list.exists()
+                ? Replies.NULL_ARRAY
+                : CollectionReplies.oneOrAll(call, take(list, isLeft, count));
     }
 
     private static Reply waitForOne(Invocation call, boolean isLeft) {

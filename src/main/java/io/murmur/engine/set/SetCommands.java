@@ -27,7 +27,8 @@ public final class SetCommands {
         commands.put("SPOP", SetCommands::pop);
         commands.put("SRANDMEMBER", SetCommands::showRandom);
         commands.put(
-                "SSCAN", call -> HashedNames.scan(call, CollectionType.SET, page -> toReplies(Members.membersOf(page))));
+                "SSCAN",
+                call -> HashedNames.scan(call, CollectionType.SET, page -> toReplies(Members.membersOf(page))));
         SetAlgebra.addTo(commands);
     }
 

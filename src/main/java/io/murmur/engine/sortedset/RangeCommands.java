@@ -70,8 +70,7 @@ final class RangeCommands {
         readOptions(call.request(), keyAt);
         RangeBy rangeBy = by == null ? RangeBy.RANK : by;
         if (limit != -1 && rangeBy == RangeBy.RANK) {
-            throw new CommandError(
-                    "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
+            throw new CommandError("syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
         } else if (withScores && rangeBy == RangeBy.LEX) {
             throw new CommandError("syntax error, WITHSCORES not supported in combination with BYLEX");
         }

@@ -112,7 +112,8 @@ public final class SortedSetCommands {
     }
 
     private static Reply popMany(Invocation call, boolean waits) {
-        return POPPING.many(call, waits, (set, isLowest, count) -> CollectionReplies.pairs(take(set, isLowest, count), true));
+        return POPPING.many(
+                call, waits, (set, isLowest, count) -> CollectionReplies.pairs(take(set, isLowest, count), true));
     }
 
     private static Reply draw(Invocation call) {

@@ -14,7 +14,8 @@ final class PendingCommands {
     private PendingCommands() {}
 
     static Reply acknowledge(Invocation call) {
-        ConsumerGroup group = ConsumerGroup.find(StoredStream.at(call, 1), call.request().at(2));
+        ConsumerGroup group =
+                ConsumerGroup.find(StoredStream.at(call, 1), call.request().at(2));
         if (group == null) {
             return Replies.ZERO;
         }

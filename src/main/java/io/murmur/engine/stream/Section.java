@@ -107,7 +107,8 @@ final class Section {
 
     /// Returns the last `count` elements of a range, in reverse order.
     List<Element> last(long count, Ranks range) {
-        return elements.slice(range.to() - Math.min(count, range.count()), range.to()).reversed();
+        return elements.slice(range.to() - Math.min(count, range.count()), range.to())
+                .reversed();
     }
 
     void visit(Ranks ranks, Elements.Visitor visitor) {

@@ -61,7 +61,8 @@ public final class StreamPayload {
                     stored(entry.id()), entry.words().stream().map(Value::bytes).toList());
         }
         for (StreamContent.Group carried : content.groups()) {
-            ConsumerGroup group = ConsumerGroup.create(stream, carried.name().bytes(), stored(carried.lastId()), carried.entriesRead());
+            ConsumerGroup group = ConsumerGroup.create(
+                    stream, carried.name().bytes(), stored(carried.lastId()), carried.entriesRead());
             for (StreamContent.Consumer consumer : carried.consumers()) {
                 ConsumerGroup.Reader reader = group.touch(consumer.name().bytes(), consumer.seenMillis());
                 group.activate(reader, consumer.activeMillis());

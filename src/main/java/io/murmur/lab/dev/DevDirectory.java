@@ -46,7 +46,8 @@ public record DevDirectory(Path root) {
     ///
     /// @param shared a file with settings for all nodes, or null
     /// @param hasPlayground whether to write the settings of the playground
-    public void write(List<DevNode> nodes, @Nullable Path shared, Map<String, String> environment, boolean hasPlayground)
+    public void write(
+            List<DevNode> nodes, @Nullable Path shared, Map<String, String> environment, boolean hasPlayground)
             throws IOException, BadSettings {
         DevNamespaces namespaces = size() == 0 ? DevNamespaces.forNewCluster(shared, environment) : namespaces();
         Files.createDirectories(root);

@@ -1,8 +1,8 @@
 package io.murmur.lab.dev;
 
+import io.murmur.lab.local.DevNode;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.lab.local.DevNode;
 import io.murmur.tool.PortProbe;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,8 @@ public final class PortCheck {
         }
         if (!taken.isEmpty()) {
             throw new CommandFailed(
-                    ExitCode.FAILURE, String.join(", ", taken) + ", but another process is already listening there. " + advice);
+                    ExitCode.FAILURE,
+                    String.join(", ", taken) + ", but another process is already listening there. " + advice);
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.murmur.lab.dev;
 
-import io.murmur.tool.ExitCode;
-import io.murmur.tool.NodeHttp;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.LocalCluster;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeHttp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -100,7 +100,8 @@ public final class Supervisor {
         return areReady;
     }
 
-    private ObservedNode observe(DevNode node, @Nullable ChildNode child, HealthProbe probe) throws InterruptedException {
+    private ObservedNode observe(DevNode node, @Nullable ChildNode child, HealthProbe probe)
+            throws InterruptedException {
         ObservedNode seen = probe.poll(node);
         if (child == null || child.isAlive()) {
             ObservedNode silent = child == null ? ObservedNode.away() : ObservedNode.starting();
@@ -155,7 +156,8 @@ public final class Supervisor {
             display.printMessage("Stopped.");
             return ExitCode.OK;
         }
-        display.printMessage("Stopped, but not cleanly: " + String.join(", ", unclean) + ". They recover at the next start.");
+        display.printMessage(
+                "Stopped, but not cleanly: " + String.join(", ", unclean) + ". They recover at the next start.");
         return ExitCode.FAILURE;
     }
 }

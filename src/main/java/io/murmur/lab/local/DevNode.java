@@ -52,7 +52,11 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
     public static DevNode in(Path directory, int number, Ports ports) {
         String name = nameOf(number);
         return new DevNode(
-                number, ports, directory.resolve(name + ".conf"), directory.resolve(name), directory.resolve(name + ".log"));
+                number,
+                ports,
+                directory.resolve(name + ".conf"),
+                directory.resolve(name),
+                directory.resolve(name + ".log"));
     }
 
     /// Returns the HOCON settings that make this node a member of a cluster of `nodes`.

@@ -1,13 +1,13 @@
 package io.murmur.lab.playground;
 
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Item;
 import io.murmur.lab.probe.Protocol;
-import io.murmur.tool.Pause;
-import io.murmur.cluster.ring.Partitions;
 import io.murmur.machine.Key;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

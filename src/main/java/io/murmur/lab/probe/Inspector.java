@@ -1,15 +1,15 @@
 package io.murmur.lab.probe;
 
-import io.murmur.tool.Address;
-import io.murmur.tool.NodeHttp;
-import io.murmur.lab.local.DevNode;
-import io.murmur.tool.redis.RedisConnection;
 import io.murmur.cluster.ring.Partitions;
+import io.murmur.lab.local.DevNode;
 import io.murmur.resp.Reply;
 import io.murmur.server.http.status.Explanation;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
+import io.murmur.tool.Address;
+import io.murmur.tool.NodeHttp;
+import io.murmur.tool.redis.RedisConnection;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URLEncoder;
@@ -154,7 +154,8 @@ public final class Inspector implements AutoCloseable {
     }
 
     /// Executes an action of `murmur plan`.
-    public void executePlanAction(int node, String action, List<String> arguments) throws IOException, InterruptedException {
+    public void executePlanAction(int node, String action, List<String> arguments)
+            throws IOException, InterruptedException {
         StringBuilder path = new StringBuilder("/plan?cluster=" + plan(node).cluster() + "&action=" + action);
         arguments.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
         HttpRequest request = requestOf(node, path.toString())

@@ -209,7 +209,8 @@ public final class ClockCatchUp implements ExchangePhase {
         }
         context.budget().spend(bytes);
         if (!sent.objects().isEmpty()) {
-            out.publish(new ExchangeNotice.Fetched(context.peer(), sent.objects().size(), bytes, true));
+            out.publish(
+                    new ExchangeNotice.Fetched(context.peer(), sent.objects().size(), bytes, true));
         }
         sent.replicas().forEach(this::note);
         // The peer is in another epoch of the partition map, or is no longer a replica.

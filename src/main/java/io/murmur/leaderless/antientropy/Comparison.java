@@ -50,7 +50,8 @@ final class Comparison implements ExchangePhase {
     }
 
     private void ask(boolean self, int wanted, Now now, Outputs<ExchangeNotice> out) {
-        var request = new SyncRequest.DescribeHoldings(context.requests().correlation(), self ? ownScope : peerScope, wanted);
+        var request =
+                new SyncRequest.DescribeHoldings(context.requests().correlation(), self ? ownScope : peerScope, wanted);
         context.requests().ask(self ? context.self() : context.peer(), request, now, out);
     }
 

@@ -161,7 +161,8 @@ final class Exchange {
             }
         }
         context.agreements().limit(context.peer(), suspects, context.settings().partitionsMax());
-        boolean needsCleanup = !context.hasLostNoData() && context.settings().safeguards().has(Safeguard.DROP_PURGED_AFTER_LOSS);
+        boolean needsCleanup =
+                !context.hasLostNoData() && context.settings().safeguards().has(Safeguard.DROP_PURGED_AFTER_LOSS);
         if (needsCleanup && !clocks.caughtUp().isEmpty()) {
             begin(new PurgedKeyCleanup(context, clocks.caughtUp(), cluster), now, out);
         } else {
@@ -172,7 +173,8 @@ final class Exchange {
     private void afterCleanup(PurgedKeyCleanup cleanup, Now now, Outputs<ExchangeNotice> out) {
         List<Integer> compared = cleanup.partitions();
         compared.forEach(partition -> context.purgeEvidence().noteAsked(context.peer(), partition));
-        List<Integer> cleaned = compared.stream().filter(cleanup::hasAskedEnough).toList();
+        List<Integer> cleaned =
+                compared.stream().filter(cleanup::hasAskedEnough).toList();
         out.publish(new ExchangeNotice.PurgedRemoved(context.peer(), compared, cleaned));
         if (context.settings().safeguards().has(Safeguard.AGREE_AFTER_DROPPING_PURGED)) {
             notCleaned.addAll(suspects.keySet());

@@ -81,7 +81,8 @@ final class KeyCatchUp implements ExchangePhase {
                 }
             }
             case FETCHING -> fetched(reply, now, out);
-            case SETTLING, WAITING_FOR_BUDGET, STORING, DONE -> context.requests().reject(reply);
+            case SETTLING, WAITING_FOR_BUDGET, STORING, DONE ->
+                context.requests().reject(reply);
         }
     }
 

@@ -128,7 +128,8 @@ final class PurgedKeyCleanup implements ExchangePhase {
         }
         segments = List.copyOf(some);
         phase = Phase.LISTING_OWN;
-        context.requests().ask(context.self(), new SyncRequest.ListKeys(context.requests().correlation(), segments), now, out);
+        context.requests()
+                .ask(context.self(), new SyncRequest.ListKeys(context.requests().correlation(), segments), now, out);
     }
 
     private void listed(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
@@ -139,7 +140,11 @@ final class PurgedKeyCleanup implements ExchangePhase {
             keys.forEach(key -> ownKeys.put(key.key(), key));
             phase = Phase.LISTING_PEERS;
             context.requests()
-                    .ask(context.peer(), new SyncRequest.ListKeys(context.requests().correlation(), segments), now, out);
+                    .ask(
+                            context.peer(),
+                            new SyncRequest.ListKeys(context.requests().correlation(), segments),
+                            now,
+                            out);
         } else {
             keys.forEach(key -> ownKeys.remove(key.key(), key));
             keysLeft.addAll(ownKeys.values());

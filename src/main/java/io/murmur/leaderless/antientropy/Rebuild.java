@@ -47,7 +47,10 @@ public final class Rebuild {
     private final Safeguards safeguards;
 
     private Rebuild(
-            IntSupplier writeQuorumMin, @Nullable Set<NodeId> survivors, Predicate<NodeId> isComplete, Safeguards safeguards) {
+            IntSupplier writeQuorumMin,
+            @Nullable Set<NodeId> survivors,
+            Predicate<NodeId> isComplete,
+            Safeguards safeguards) {
         this.writeQuorumMin = writeQuorumMin;
         this.survivors = survivors;
         this.isComplete = isComplete;

@@ -6,8 +6,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Correlations;
-import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
+import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -96,9 +96,12 @@ final class ClockComparison implements AuditPhase {
 
     private boolean isJudged(Integer partition) {
         var statement = round.getOrDefault(partition, new TreeMap<>()).values();
-        long states =
-                statement.stream().map(ClockComparison::withoutReplica).distinct().count();
-        boolean all = statement.size() == context.findings().replicasOf(partition).size();
+        long states = statement.stream()
+                .map(ClockComparison::withoutReplica)
+                .distinct()
+                .count();
+        boolean all =
+                statement.size() == context.findings().replicasOf(partition).size();
         if (states <= 1) {
             context.findings().of(partition).setVerdict(all ? Verdict.AGREED : Verdict.INCOMPLETE);
         }

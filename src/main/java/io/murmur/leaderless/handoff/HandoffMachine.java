@@ -165,8 +165,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
             int replicas = cluster.replicasOf(clock.partition()).nodes().size();
             if (owners.size() >= settings.quorumOf(replicas) && clock.epoch() == cluster.epochOf(clock.partition())) {
                 round = new HandoffRound(self, replicas, settings, clock, correlations);
-                round.begin(
-                        owners, modeOf(clock.partition(), cluster), accountedFor.get(clock.partition()), now, out);
+                round.begin(owners, modeOf(clock.partition(), cluster), accountedFor.get(clock.partition()), now, out);
             }
         }
     }

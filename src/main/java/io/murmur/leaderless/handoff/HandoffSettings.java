@@ -12,7 +12,11 @@ import io.murmur.machine.dialogue.Quorums;
 /// @param keysInFlightMax the maximum number of keys in flight
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record HandoffSettings(
-        NamespaceSource namespaces, long checkIntervalMillis, long answerMillis, int keysInFlightMax, Safeguards safeguards) {
+        NamespaceSource namespaces,
+        long checkIntervalMillis,
+        long answerMillis,
+        int keysInFlightMax,
+        Safeguards safeguards) {
 
     /// Returns the settings that a real node uses.
     ///

@@ -18,9 +18,9 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Correlations;
-import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.Quorums;
+import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -178,7 +178,8 @@ final class KeyHandoff {
                 poll.agree(from);
             } else {
                 poll.decline(from);
-                wasSeenBefore |= reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.SEEN_BEFORE;
+                wasSeenBefore |=
+                        reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.SEEN_BEFORE;
             }
             advanceIfPushed(now, out);
         } else if (phase == Phase.REMOVING_PURGED && from.equals(plan.self())) {
@@ -230,7 +231,12 @@ final class KeyHandoff {
         if (gone.isEmpty()) {
             phase = Phase.DONE;
         } else {
-            ask(Phase.REMOVING_PURGED, new ReplicaRequest.RemovePurged(routing(), key, gone), List.of(plan.self()), now, out);
+            ask(
+                    Phase.REMOVING_PURGED,
+                    new ReplicaRequest.RemovePurged(routing(), key, gone),
+                    List.of(plan.self()),
+                    now,
+                    out);
         }
     }
 

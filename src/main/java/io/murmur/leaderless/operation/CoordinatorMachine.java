@@ -204,14 +204,17 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         Target target = switch (operation) {
             case ClientOperation.OfKey ofKey -> targets.of(ofKey, requests.nextCorrelation());
             case ClientOperation.List list -> targets.of(list.partition(), requests.nextCorrelation());
-            case ClientOperation.Count count -> targets.ofCompleteReplicas(count.partition(), requests.nextCorrelation());
-            case ClientOperation.Confirm confirm -> targets.ofCompleteReplicas(confirm.partition(), requests.nextCorrelation());
+            case ClientOperation.Count count ->
+                targets.ofCompleteReplicas(count.partition(), requests.nextCorrelation());
+            case ClientOperation.Confirm confirm ->
+                targets.ofCompleteReplicas(confirm.partition(), requests.nextCorrelation());
         };
         List<NodeId> reachable = targets.inOrder(target);
         switch (operation) {
             case ClientOperation.OfKey ofKey
             when targets.mayCoordinate(target) -> {
-                List<NodeId> preferredNodes = !ticket.isForwarded() ? forwards.preferredNodes(target, ofKey, targets) : List.of();
+                List<NodeId> preferredNodes =
+                        !ticket.isForwarded() ? forwards.preferredNodes(target, ofKey, targets) : List.of();
                 if (preferredNodes.isEmpty()) {
                     execute(ofKey, new Submission(target, ticket, seenBySession(ofKey)), reachable, now);
                 } else {
@@ -221,7 +224,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             case ClientOperation.OfKey ofKey -> forward(target, ticket, ofKey, failureIfNotForwarded(ticket), now);
             case ClientOperation.List list ->
                 scan(target, ticket, new ScanMachine.Parameters(operation, listQuorum(list, target), reachable), now);
-            case ClientOperation.Count _ -> scan(target, ticket, new ScanMachine.Parameters(operation, 1, reachable), now);
+            case ClientOperation.Count _ ->
+                scan(target, ticket, new ScanMachine.Parameters(operation, 1, reachable), now);
             case ClientOperation.Confirm confirm ->
                 start(target, new WaitMachine(target, ticket, confirm, limits), now);
         }
@@ -258,7 +262,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         start(target, newReadMachine(submission, get.key(), readQuorum, preferred, now), now);
     }
 
-    private ReadMachine newReadMachine(Submission submission, Key key, int readQuorum, List<NodeId> preferred, Now now) {
+    private ReadMachine newReadMachine(
+            Submission submission, Key key, int readQuorum, List<NodeId> preferred, Now now) {
         Namespace namespace = namespaces.of(key);
         int writeQuorum =
                 Math.min(namespace.writeQuorum(), submission.target().voters().size());
@@ -388,9 +393,11 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             machine.onResult(
                     from, result.outcome(), targets.isMoving(machine.ticket().target()), now, out);
             removeIfDone(requests, result.correlation(), machine);
-            if (machine.shouldExecuteLocally() && targets.isOutdated(machine.ticket().target())) {
+            if (machine.shouldExecuteLocally()
+                    && targets.isOutdated(machine.ticket().target())) {
                 submit(machine.ticket(), machine.operation(), now);
-            } else if (machine.shouldExecuteLocally() && machine.operation() instanceof ClientOperation.OfKey operation) {
+            } else if (machine.shouldExecuteLocally()
+                    && machine.operation() instanceof ClientOperation.OfKey operation) {
                 Target target = targets.of(operation, requests.nextCorrelation());
                 Submission submission = new Submission(target, machine.ticket(), seenBySession(operation));
                 execute(operation, submission, targets.inOrder(target), now);

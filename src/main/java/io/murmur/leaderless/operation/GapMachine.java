@@ -8,8 +8,8 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
-import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
+import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +27,15 @@ final class GapMachine implements RequestMachine {
 
     /// Creates the request. Nothing is sent until [#begin] is called.
     ///
-    /// @param maySend tells whether this node is sure that its data directory was not restored from an old copy. The
-    ///     notice waits until then, because counters that look skipped in an old copy may have been used for writes
-    ///     (found by simulation)
+    /// @param maySend tells whether this node is sure that its data directory was not restored from an old copy.
+    ///     The notice waits until then, because counters that look skipped in an old copy may have been used for
+    ///     writes (found by simulation)
     GapMachine(Target target, ReplicaEvent.GapVoided gap, ReplicationLimits limits, BooleanSupplier maySend) {
         this.maySend = maySend;
         this.notice = new ReplicaRequest.FillVoid(target.routing(0), gap.actor(), gap.from(), gap.to());
         List<NodeId> replicas = target.replicas();
-        this.poll =
-                new Poll(replicas, replicas.size(), RetryPolicy.fixedInterval(limits.resendMillis(), limits.voidAttemptsMax()));
+        this.poll = new Poll(
+                replicas, replicas.size(), RetryPolicy.fixedInterval(limits.resendMillis(), limits.voidAttemptsMax()));
         poll.agree(target.self());
     }
 

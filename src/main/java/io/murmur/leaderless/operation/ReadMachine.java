@@ -111,7 +111,8 @@ final class ReadMachine implements RequestMachine {
 
     @Override
     public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (!target.belongsToPhase(reply.correlation(), phase()) || !target.replicas().contains(from)) {
+        if (!target.belongsToPhase(reply.correlation(), phase())
+                || !target.replicas().contains(from)) {
             return;
         }
         boolean isFallback = target.mayHoldPurged(from);
@@ -136,8 +137,10 @@ final class ReadMachine implements RequestMachine {
                 }
             }
             case ReplicaReply.Refused(_, var reason)
-            when reason == Refusal.DISK_FULL && ticket.scanRead() != null && repairing != null && !repairing.awaitsRequiredReplica() ->
-                finish(out);
+            when reason == Refusal.DISK_FULL
+                    && ticket.scanRead() != null
+                    && repairing != null
+                    && !repairing.awaitsRequiredReplica() -> finish(out);
             case ReplicaReply.Refused(_, var reason) -> {
                 trustsFallbacks &= isFallback || reason != Refusal.SEEN_BEFORE;
                 onRefusal(from, now, out);
@@ -244,8 +247,8 @@ final class ReadMachine implements RequestMachine {
     private void repair(Now now, Outputs<Outcome> out) {
         var routing = target.routing(replies.number() + 1);
         var repair = new ReplicaRequest.Merge(routing, request.key(), replies.merged(), List.of());
-        RepairRound round =
-                new RepairRound(target, repair, replies, needed, replica -> !isHeldByQuorum() && mayHavePurged(replica));
+        RepairRound round = new RepairRound(
+                target, repair, replies, needed, replica -> !isHeldByQuorum() && mayHavePurged(replica));
         repairing = round;
         if (request.repair() != ReadRepair.OFF) {
             round.send(out);

@@ -89,9 +89,9 @@ final class RequestTable {
 
     /// Passes a reply to its request, within the memory limit for reads.
     ///
-    /// A read fails as overloaded if the object in the reply would exceed [ReplicationLimits#readBytesMax]. Otherwise
-    /// a few clients that read many large objects at once could exhaust the node's memory. The limit does not apply
-    /// to small objects, or to a request that is the only one that holds objects.
+    /// A read fails as overloaded if the object in the reply would exceed [ReplicationLimits#readBytesMax].
+    /// Otherwise a few clients that read many large objects at once could exhaust the node's memory. The limit does
+    /// not apply to small objects, or to a request that is the only one that holds objects.
     void deliverReply(
             RequestMachine machine,
             CoordinatorInput.Replied replied,

@@ -69,7 +69,10 @@ final class ScanMachine implements RequestMachine {
         wallMillis = now.wallMillis();
         int beyondQuorum = target.voters().isJoint() ? 1 : 0;
         for (int asked = 0;
-                asked < Math.min(parameters.needed() + beyondQuorum, parameters.preferred().size());
+                asked
+                        < Math.min(
+                                parameters.needed() + beyondQuorum,
+                                parameters.preferred().size());
                 asked++) {
             askNext(now, out);
         }
@@ -88,7 +91,7 @@ final class ScanMachine implements RequestMachine {
                 new ReplicaRequest.ListRows(target.routing(0), fromHash, limit, wallMillis, database);
             case ClientOperation.Count _ -> new ReplicaRequest.Count(target.routing(0));
             case ClientOperation.OfKey _, ClientOperation.Confirm _ ->
-            throw new IllegalStateException("a scan can only list or count keys");
+                throw new IllegalStateException("a scan can only list or count keys");
         };
         out.send(replica, request, ticket.remainingMillis(now));
     }

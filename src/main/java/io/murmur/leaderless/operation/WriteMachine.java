@@ -129,7 +129,8 @@ final class WriteMachine implements RequestMachine {
         this.put = put;
         this.merge = new ObjectMerge(safeguards);
 
-        this.firstAttempt = ticket.isForwarded() && put.tries() == AttemptCount.FIRST ? Attempt.FORWARDED : Attempt.FIRST;
+        this.firstAttempt =
+                ticket.isForwarded() && put.tries() == AttemptCount.FIRST ? Attempt.FORWARDED : Attempt.FIRST;
         this.event = new Replication(Replication.FIRST, target, needed());
         this.phase = event;
     }
@@ -374,8 +375,7 @@ final class WriteMachine implements RequestMachine {
     private void completeTypeChange(Effect effect, Now now, Outputs<Outcome> out) {
         boolean isFirst = event.number() == Replication.FIRST;
         clientReply.count(effect, level.conflict(), isFirst);
-        mustRevert |=
-                isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.UNDO_WRONG_TYPE);
+        mustRevert |= isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.UNDO_WRONG_TYPE);
         if (mustRevert && event.number() == Replication.SECOND) {
             ticket.fail(Failure.WRONG_TYPE, out);
         } else if (!mustRevert && !needsSecondRound(effect)) {
@@ -429,7 +429,9 @@ final class WriteMachine implements RequestMachine {
             ticket.fail(Failure.UNKNOWN, out);
         } else if (failure.isSpecificToNode()) {
             localRefusal = failure;
-        } else if (failure.dependsOnKeyContents() && !hasCheckedRefusal && safeguards.has(Safeguard.CONFIRM_REJECTION)) {
+        } else if (failure.dependsOnKeyContents()
+                && !hasCheckedRefusal
+                && safeguards.has(Safeguard.CONFIRM_REJECTION)) {
             hasCheckedRefusal = true;
             int checkQuorum = Math.min(level.readQuorum(), level.writeQuorum());
             enter(new RefusalCheck(target, put.key(), checkQuorum, failure, merge), now, out);
@@ -438,7 +440,8 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
-    private void onRefusalCheckReply(RefusalCheck check, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+    private void onRefusalCheckReply(
+            RefusalCheck check, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (!(reply instanceof ReplicaReply.Held(_, var held)) || !check.onReply(from, held)) {
             return;
         }

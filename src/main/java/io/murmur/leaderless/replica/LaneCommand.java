@@ -16,9 +16,9 @@ public sealed interface LaneCommand {
     /// Asks the lane to decide all waiting requests as one batch.
     ///
     /// @param cluster the current state of the cluster
-    /// @param refusals the conditions for which the node currently refuses requests. Each of them prevents new events.
-    ///     [Refusal#DISK_FULL] also prevents all other changes. With [Refusal#BOOTSTRAPPING], merges are applied but
-    ///     not acknowledged, and lookups of operations are refused
+    /// @param refusals the conditions for which the node currently refuses requests. Each of them prevents new
+    ///     events. [Refusal#DISK_FULL] also prevents all other changes. With [Refusal#BOOTSTRAPPING], merges are
+    ///     applied but not acknowledged, and lookups of operations are refused
     /// @param corrections corrections of the Merkle trees, computed from the table and from the state before this
     ///     batch
     /// @param acceptsRemovals whether a full disk still has enough space for changes that delete keys or elements
@@ -69,8 +69,8 @@ public sealed interface LaneCommand {
     ///
     /// @param clean whether the node was shut down cleanly, so that the journal contains every dot that was created
     /// @param lost whether the data directory has lost data, including its record of earlier operations
-    /// @param foreign the partitions of which this node is not a replica, according to the partition map in its data
-    ///     directory
+    /// @param foreign the partitions of which this node is not a replica, according to the partition map in its
+    ///     data directory
     record Start(boolean clean, boolean lost, List<Integer> foreign) implements LaneCommand {
 
         public Start(boolean clean, boolean lost) {

@@ -50,7 +50,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
     @Override
     public Decision<Recorded, ReplicaReply> decide(LaneState state, LaneCommand command, Now now) {
-        boolean isBootstrapping = command instanceof LaneCommand.Handle handleCommand && handleCommand.hasRefusal(Refusal.BOOTSTRAPPING);
+        boolean isBootstrapping =
+                command instanceof LaneCommand.Handle handleCommand && handleCommand.hasRefusal(Refusal.BOOTSTRAPPING);
         BatchDraft draft = new BatchDraft(state, limits, safeguards, !isBootstrapping);
         switch (command) {
             case LaneCommand.Start start -> start(draft, state, start, now);
@@ -72,7 +73,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 || cluster.isJoining(partition)
                 || switch (request) {
                     case ReplicaRequest.Read(_, var key, _) -> mayBeFallback(key, partition, cluster);
-                    case ReplicaRequest.ReadAfter(_, var key, _, _) -> mayBeFallback(key, partition, cluster);
+                    case ReplicaRequest.ReadAfter(_, var key, _, _) ->
+                        mayBeFallback(key, partition, cluster);
                     case ReplicaRequest.ListRows _, ReplicaRequest.Count _ -> false;
                 };
         return mayServe ? null : new ReplicaReply.Refused(routing.correlation(), Refusal.NOT_AN_OWNER);
@@ -116,8 +118,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     }
 
     /// Declares the counters that a crash has skipped as void, so that they are never used again. These are the
-    /// counters between the last one in the journal and the end of the lease. They may have been assigned before the
-    /// crash. With `durability = os`, their events may even have been sent to other replicas.
+    /// counters between the last one in the journal and the end of the lease. They may have been assigned before
+    /// the crash. With `durability = os`, their events may even have been sent to other replicas.
     private void voidSkipped(BatchDraft draft, ReplicaState replica) {
         IntervalSet skipped = replica.skippedByCrash();
         if (!skipped.isEmpty()) {
@@ -154,7 +156,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     case ReplicaRequest.CreateEvent request -> create.step(replica, loaded, request, now);
                     case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
                     case ReplicaRequest.Merge request -> merge.step(replica, loaded, request, isReplica, now);
-                    case ReplicaRequest.MergeChange request -> merge.mergeDelta(replica, loaded, request, isReplica, now);
+                    case ReplicaRequest.MergeChange request ->
+                        merge.mergeDelta(replica, loaded, request, isReplica, now);
                     case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
                     case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
                     case ReplicaRequest.Joined _ -> joined(draft, loaded, now);

@@ -77,8 +77,8 @@ public final class LaneState {
     }
 
     /// Returns the operations that a coordinator has looked up here to find out whether they were executed. If a
-    /// forwarded first attempt of such an operation arrives afterwards, the replica refuses it. Lookups from before a
-    /// restart are not needed, because requests that were forwarded to the old process are dropped.
+    /// forwarded first attempt of such an operation arrives afterwards, the replica refuses it. Lookups from before
+    /// a restart are not needed, because requests that were forwarded to the old process are dropped.
     OperationWindow lookedUp() {
         return lookedUp;
     }

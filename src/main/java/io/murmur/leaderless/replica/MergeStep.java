@@ -72,7 +72,8 @@ final class MergeStep {
 
     /// Merges a delta with the same result as if the whole object had arrived. Refuses the delta if this replica
     /// lacks the state on which it is based.
-    void mergeDelta(ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeChange request, boolean isReplica, Now now) {
+    void mergeDelta(
+            ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeChange request, boolean isReplica, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         if (Changes.isApplicable(request, current) || !safeguards.has(Safeguard.DELTA_NEEDS_BASE)) {
             step(replica, loaded, Changes.wholeFor(current, request), isReplica, now);
@@ -97,8 +98,8 @@ final class MergeStep {
         }
         List<Dot> dots = dotsOf(request.object(), PurgeRule.appliedWithout(seen, request.applied()));
         StoredObject after = merge.merge(current, PurgeRule.without(seen, request.object()));
-        RowChange row =
-                new RowChange(request.routing().partition(), request.key(), current, after).withProvenance(sourceOf(request), now);
+        RowChange row = new RowChange(request.routing().partition(), request.key(), current, after)
+                .withProvenance(sourceOf(request), now);
         dots.removeIf(dot -> replica.state().clock().covers(dot));
         List<OperationId> operations = newOperations(replica, request.object(), row);
         boolean isIndexed = loaded.damage() == null || draft.hasChanged(request.key());

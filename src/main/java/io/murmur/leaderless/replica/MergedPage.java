@@ -33,8 +33,8 @@ public record MergedPage(List<Key> keys, List<Key> uncertainKeys, long nextHash,
 
     /// Merges the pages of several replicas.
     ///
-    /// @param uncertainKeysMax the number of uncertain keys after which the page ends. A page never ends between two
-    ///     keys with the same hash
+    /// @param uncertainKeysMax the number of uncertain keys after which the page ends. A page never ends between
+    ///     two keys with the same hash
     public static MergedPage of(List<RowsListed> pages, int uncertainKeysMax) {
         RowsListed shortest = shortestOf(pages);
         TreeMap<Key, KeyReports> rows = new TreeMap<>();

@@ -46,7 +46,8 @@ public final class PurgeRule {
 
     /// Returns whether a replica with this clock may vote to purge `object`.
     public static boolean mayPurge(StoredObject object, PartitionClock clock, long wallMillis) {
-        return isDeletedOrExpired(object, wallMillis) && writersWithGaps(object, clock).isEmpty();
+        return isDeletedOrExpired(object, wallMillis)
+                && writersWithGaps(object, clock).isEmpty();
     }
 
     /// Returns the writers in the context of `object` for which the clock has a gap, up to their counter in that
@@ -102,9 +103,9 @@ public final class PurgeRule {
 
     /// Returns the part of `object` that remains to be merged without the siblings that were seen before.
     ///
-    /// None of these siblings may be visible. They are not needed any more, because the values that the deletes among
-    /// them superseded are gone from every replica. The remaining siblings keep the whole context, which covers the
-    /// removed siblings.
+    /// None of these siblings may be visible. They are not needed any more, because the values that the deletes
+    /// among them superseded are gone from every replica. The remaining siblings keep the whole context, which
+    /// covers the removed siblings.
     public static StoredObject without(List<Sibling> seen, StoredObject object) {
         if (seen.isEmpty()) {
             return object;

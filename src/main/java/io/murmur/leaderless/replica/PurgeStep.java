@@ -66,7 +66,9 @@ final class PurgeStep {
                         request.routing().correlation(),
                         agrees,
                         cluster.incarnationsOf(request.routing().partition())));
-        if (!agrees && hasDigest(current, request.digest()) && PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
+        if (!agrees
+                && hasDigest(current, request.digest())
+                && PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
             reportMissingEvents(replica, current);
         }
     }
@@ -84,11 +86,12 @@ final class PurgeStep {
     /// Votes on whether a range of events can be declared void, as far as this replica knows.
     ///
     /// Only the writer's own node can confirm that the writer creates no more events, because that node has changed
-    /// to another incarnation. Its clock does not cover the events of the earlier incarnation, but an old copy of its
-    /// data directory may still contain them. A node that is not a replica has none of these events if it holds no
-    /// rows for the replicas.
+    /// to another incarnation. Its clock does not cover the events of the earlier incarnation, but an old copy of
+    /// its data directory may still contain them. A node that is not a replica has none of these events if it holds
+    /// no rows for the replicas.
     void voteVoid(ReplicaDraft replica, Loaded loaded, ReplicaRequest.VoidVote request, boolean isReplica) {
-        boolean hasEnded = !request.actor().equals(replica.self()) || !safeguards.has(Safeguard.VOID_NEEDS_ENDED_WRITER);
+        boolean hasEnded =
+                !request.actor().equals(replica.self()) || !safeguards.has(Safeguard.VOID_NEEDS_ENDED_WRITER);
         boolean isNowhere =
                 (loaded.damage() == null && (isReplica || replica.state().tree().root() == 0))
                         || !safeguards.has(Safeguard.VOID_NEEDS_NO_COPIES);
@@ -97,7 +100,8 @@ final class PurgeStep {
         int partition = request.routing().partition();
         draft.replyAfterDurable(
                 loaded.from(),
-                new ReplicaReply.PurgeVoted(request.routing().correlation(), agrees, cluster.incarnationsOf(partition)));
+                new ReplicaReply.PurgeVoted(
+                        request.routing().correlation(), agrees, cluster.incarnationsOf(partition)));
     }
 
     private boolean mayPurge(StoredObject current, ReplicaDraft replica, Now now) {
@@ -109,8 +113,8 @@ final class PurgeStep {
     }
 
     /// Returns the replica's hybrid time after the purge. Later writes must have a greater timestamp than the purged
-    /// deletes, which may still exist on another replica. Under last-writer-wins, those deletes would otherwise hide
-    /// the new value.
+    /// deletes, which may still exist on another replica. Under last-writer-wins, those deletes would otherwise
+    /// hide the new value.
     private long timeAfter(StoredObject purged, ReplicaDraft replica, Now now) {
         return HybridTime.observe(replica.hybridTime(), latest(purged), now.wallMillis(), limits.clockGuardMillis());
     }

@@ -138,7 +138,8 @@ public record ElementTotals(List<Entry> entries) {
         List<Entry> remaining = new ArrayList<>(latest.values());
         remaining.removeIf(entry -> entry.event.actor().equals(by.actor())
                 && alive.stream()
-                        .noneMatch(sibling -> entry.element.equals(sibling.element()) && continuesCount(sibling, entry)));
+                        .noneMatch(
+                                sibling -> entry.element.equals(sibling.element()) && continuesCount(sibling, entry)));
         return new ElementTotals(remaining);
     }
 

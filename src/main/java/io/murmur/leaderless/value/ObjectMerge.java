@@ -130,8 +130,8 @@ public final class ObjectMerge {
         kept.removeIf(sibling -> isSameCount(sibling, written));
         Sibling lastExpired = null;
         for (Sibling sibling : current.siblings()) {
-            boolean isOwn =
-                    sibling.amount() != null && sibling.isWrittenBy(written.dot().actor());
+            boolean isOwn = sibling.amount() != null
+                    && sibling.isWrittenBy(written.dot().actor());
             if (isOwn && kept.contains(sibling) && current.expiryTimeOf(sibling) <= wallMillis) {
                 kept.remove(lastExpired);
                 lastExpired = sibling;
@@ -144,7 +144,10 @@ public final class ObjectMerge {
     private static boolean isSameCount(Sibling before, Sibling written) {
         RunningTotal left = before.amount();
         RunningTotal right = written.amount();
-        return left != null && right != null && before.isWrittenBy(written.dot().actor()) && left.since() == right.since();
+        return left != null
+                && right != null
+                && before.isWrittenBy(written.dot().actor())
+                && left.since() == right.since();
     }
 
     /// Applies a change of elements or of a HyperLogLog to `current`. Removes the siblings that `superseded` selects,

@@ -13,7 +13,12 @@ public record PartWords(String written, String noun, String alone, String beside
 
     /// The default phrases.
     static final PartWords PLAIN = new PartWords(
-            "addition", "addition", "made of %s", "the contribution of %s", "is added", "hidden: the value is something else");
+            "addition",
+            "addition",
+            "made of %s",
+            "the contribution of %s",
+            "is added",
+            "hidden: the value is something else");
 
     private String count(String template, long events) {
         return template.formatted(events + " " + noun + (events == 1 ? "" : "s"));

@@ -164,7 +164,8 @@ public final class StoredObject {
     /// - An expiry event that applies to the value overrides the value's own expiry, unless a later expiry event
     ///   overrides that event.
     /// - Among concurrent expiry events, the latest expiry time wins.
-    /// - An expiry that had passed before the next one was issued stays in force, so expired values never come back.
+    /// - An expiry that had passed before the next one was issued stays in force, so expired values never come
+    ///   back.
     public long expiryTimeOf(Sibling value) {
         Expiry own = value.expiry();
         long ownExpiry = own == null ? Expiry.NEVER : own.atMillis();

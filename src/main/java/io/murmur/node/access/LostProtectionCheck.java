@@ -71,9 +71,9 @@ final class LostProtectionCheck {
 
     private static String messageFor(Path directory, Set<Protection> lost) {
         return "the data directory " + directory + " was protected, but the configuration no longer protects it: "
-        + lost.stream().map(Protection::description).collect(Collectors.joining(", "))
-        + ". Check for an unset variable, a deleted line or a missing included file. To continue without"
-        + " protection, write: "
+                + lost.stream().map(Protection::description).collect(Collectors.joining(", "))
+                + ". Check for an unset variable, a deleted line or a missing included file. To continue without"
+                + " protection, write: "
                 + lost.stream().map(Protection::waiver).collect(Collectors.joining(", "));
     }
 }

@@ -22,10 +22,10 @@ public final class OpenNodeCheck {
 
     /// Checks the settings of a node.
     ///
-    /// @return a warning if the node is open and already has data. Such a node must still start after an upgrade from
-    ///     a version without this check.
-    /// @throws BadSettings if a new node is open and the operator has not accepted that risk, or if the node has lost
-    ///     its earlier protection
+    /// @return a warning if the node is open and already has data. Such a node must still start after an upgrade
+    ///     from a version without this check.
+    /// @throws BadSettings if a new node is open and the operator has not accepted that risk, or if the node has
+    ///     lost its earlier protection
     public static List<String> require(NodeSettings settings, Network network) throws BadSettings {
         boolean isLocal = isLoopback(settings.place().bindHost(), network);
         LostProtectionCheck.require(settings, isLocal);
@@ -34,7 +34,8 @@ public final class OpenNodeCheck {
             return List.of();
         }
         String message = "murmur.node.bind is " + settings.place().bindHost()
-                + ", and anybody who can reach this node there can read and change all data: " + String.join("; ", remedies);
+                + ", and anybody who can reach this node there can read and change all data: "
+                + String.join("; ", remedies);
         if (hasData(settings.place().dataLocation())) {
             return List.of(message);
         }

@@ -39,8 +39,8 @@ public final class ProtectionFile {
             throw new IOException(
                     "the file " + file.path() + " records whether this node had TLS or a password, but it"
                             + " cannot be read: "
-                    + damaged.getMessage() + ". Check that the configuration still requires passwords and"
-                    + " certificates, then delete the file",
+                            + damaged.getMessage() + ". Check that the configuration still requires passwords and"
+                            + " certificates, then delete the file",
                     damaged);
         }
     }

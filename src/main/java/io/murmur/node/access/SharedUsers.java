@@ -148,10 +148,10 @@ public final class SharedUsers implements UserStore {
         } catch (IOException | MalformedBytes unreadable) {
             throw new IOException(
                     "the file " + file.path() + " holds the users of the cluster, but it cannot be read: "
-                    + unreadable.getMessage()
-                    + ". Copy the file from the data directory of another node, or from a copy of a data"
- + " directory; it is the same on all nodes. If there is no copy, delete the file and"
- + " set the users again",
+                            + unreadable.getMessage()
+                            + ". Copy the file from the data directory of another node, or from a copy of a data"
+                            + " directory; it is the same on all nodes. If there is no copy, delete the file and"
+                            + " set the users again",
                     unreadable);
         }
     }
@@ -173,7 +173,7 @@ public final class SharedUsers implements UserStore {
             throw new IOException("not all nodes of the cluster support users yet: upgrade the others first");
         } else if (!isConfirmed.getAsBoolean()) {
             throw new NotNow("no other node has confirmed yet that no copy of this node is running; not executed, start"
-            + " another node, or send the command to a running one");
+                    + " another node, or send the command to a running one");
         }
     }
 

@@ -88,8 +88,7 @@ public final class ConfigurationFile {
     }
 
     private static BadSettings unreadable(Path file, ConfigException cause) {
-        return new BadSettings(
-                List.of("the configuration " + file + " cannot be read: " + HoconErrors.message(cause)));
+        return new BadSettings(List.of("the configuration " + file + " cannot be read: " + HoconErrors.message(cause)));
     }
 
     /// Returns whether a regular file has no settings. A special file such as `/dev/null` does not count, because it

@@ -46,7 +46,8 @@ final class DependentDefaults {
         fillMillis(
                 "murmur.membership.unreachable-after",
                 "murmur.membership.heartbeat-interval",
-                defaultValue -> Math.max(defaultValue, HEARTBEATS_PER_SILENCE * millis("membership.heartbeat-interval")));
+                defaultValue ->
+                        Math.max(defaultValue, HEARTBEATS_PER_SILENCE * millis("membership.heartbeat-interval")));
         fillMillis(
                 "murmur.formation.round-max",
                 "murmur.formation.round-min",
@@ -54,7 +55,8 @@ final class DependentDefaults {
         fillMillis(
                 "murmur.shutdown.limit",
                 "murmur.shutdown.leave and murmur.shutdown.drain",
-                defaultValue -> Math.max(defaultValue, millis("shutdown.leave") + millis("shutdown.drain") + STOP_MILLIS));
+                defaultValue ->
+                        Math.max(defaultValue, millis("shutdown.leave") + millis("shutdown.drain") + STOP_MILLIS));
     }
 
     private long millis(String key) {
@@ -90,8 +92,8 @@ final class DependentDefaults {
     }
 
     /// Fills in the quorums that depend on the protocol. A passive write is durable on only one replica when it is
-    /// acknowledged, so both quorums of a passive namespace default to 1. A namespace that explicitly sets its write
-    /// quorum to 1 keeps the normal default for its read quorum, for compatibility with earlier versions.
+    /// acknowledged, so both quorums of a passive namespace default to 1. A namespace that explicitly sets its
+    /// write quorum to 1 keeps the normal default for its read quorum, for compatibility with earlier versions.
     private void fillQuorums() {
         boolean passiveByDefault = isPassive(DEFAULT);
         boolean hasWrite = isSet(pathOf(DEFAULT, WRITE));

@@ -81,6 +81,6 @@ final class EnvironmentOverrides {
     private static String unknownVariableMessage(String name, List<String> names) {
         String nearest = KnownKeys.nearest(name, names);
         return "the environment variable " + name + " matches no Murmur setting; "
-        + (nearest == null ? "unset it or rename it" : "did you mean " + nearest + "?");
+                + (nearest == null ? "unset it or rename it" : "did you mean " + nearest + "?");
     }
 }

@@ -35,7 +35,8 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
 
     @Override
     public ConfigIncluder withFallback(ConfigIncluder fallback) {
-        return new RequiredIncludes(directory, defaultIncluder == null ? fallback : defaultIncluder.withFallback(fallback));
+        return new RequiredIncludes(
+                directory, defaultIncluder == null ? fallback : defaultIncluder.withFallback(fallback));
     }
 
     @Override

@@ -262,8 +262,9 @@ public final class EpochHost implements EpochActor.Host {
     List<String> warnings() {
         FormedCluster known = formed;
         return known.members().stream()
-                .filter(candidate ->
-                        candidate.node().equals(data.identity().node()) ? wouldFormAlone() : mail.namesOnlyItself(candidate.node()))
+                .filter(candidate -> candidate.node().equals(data.identity().node())
+                        ? wouldFormAlone()
+                        : mail.namesOnlyItself(candidate.node()))
                 .map(candidate -> Founders.advice(candidate.name(), known))
                 .toList();
     }
@@ -311,7 +312,8 @@ public final class EpochHost implements EpochActor.Host {
     /// Returns whether a process runs under the name of a member. This includes an empty node that has yet to take
     /// that member's place.
     public boolean isRunning(FormedCluster.Member candidate) {
-        return member.isReachable(candidate.node()) || (recovery().isVacant(candidate.node()) && mail.hasAskedToJoinRecently(candidate.name()));
+        return member.isReachable(candidate.node())
+                || (recovery().isVacant(candidate.node()) && mail.hasAskedToJoinRecently(candidate.name()));
     }
 
     @Override

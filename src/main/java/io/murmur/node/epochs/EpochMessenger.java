@@ -111,7 +111,10 @@ public final class EpochMessenger {
     }
 
     void send(String address, EpochMessage message) {
-        sender.greet(address, frameOf(message), message instanceof EpochMessage.Join ? LevelAnnouncement.OF_APPLICANT : null);
+        sender.greet(
+                address,
+                frameOf(message),
+                message instanceof EpochMessage.Join ? LevelAnnouncement.OF_APPLICANT : null);
     }
 
     void sendToFormerMember(String address, EpochMessage message) {

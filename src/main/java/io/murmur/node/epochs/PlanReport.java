@@ -50,7 +50,8 @@ final class PlanReport {
                 estimate = estimateOf(preview);
             }
         } catch (PlanRefused refused) {
-            estimate = new PlanDocument.Draft(descriptionsOf(draft), refused.getMessage(), 0, 0, 0, 0, false, 0, 0, List.of());
+            estimate = new PlanDocument.Draft(
+                    descriptionsOf(draft), refused.getMessage(), 0, 0, 0, 0, false, 0, 0, List.of());
         }
         Planning.Plan running = formed.planning().plan();
         return new PlanDocument(

@@ -127,7 +127,9 @@ public final class Plans implements PlanService {
                 yield List.of(new Planning.Change(
                         kind,
                         arguments.getFirst(),
-                        arguments.size() == 1 ? "" : addressOf(replacement + "=any:1").name()));
+                        arguments.size() == 1
+                                ? ""
+                                : addressOf(replacement + "=any:1").name()));
             }
             case WEIGHT, ZONE ->
                 List.of(new Planning.Change(kind, requireCount(arguments, 2, 2).getFirst(), arguments.getLast()));
@@ -141,7 +143,8 @@ public final class Plans implements PlanService {
                         kind, "", number, changed(last, old -> ClusterRules.withReplicas(old, number))));
             }
             case NAMESPACE -> {
-                List<String> settings = requireCount(arguments, 1, Integer.MAX_VALUE).subList(1, arguments.size());
+                List<String> settings =
+                        requireCount(arguments, 1, Integer.MAX_VALUE).subList(1, arguments.size());
                 FormedCluster.Rules rules =
                         changed(last, old -> ClusterRules.withNamespace(old, arguments.getFirst(), settings));
                 yield List.of(new Planning.Change(kind, arguments.getFirst(), String.join(" ", settings), rules));

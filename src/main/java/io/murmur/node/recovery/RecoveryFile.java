@@ -29,8 +29,9 @@ record RecoveryFile(long filledAs, Recovery recovery) {
             stored = dataDirectory.file(NAME).read();
         } catch (DurableFile.CorruptFile corrupt) {
             throw new IOException(
-                    corrupt.getMessage() + ". The file records which data directories were declared lost (murmur recover)."
-                    + " Copy it from the data directory of another node",
+                    corrupt.getMessage()
+                            + ". The file records which data directories were declared lost (murmur recover)."
+                            + " Copy it from the data directory of another node",
                     corrupt);
         }
         RecoveryFile none = new RecoveryFile(0, Recovery.none(cluster));

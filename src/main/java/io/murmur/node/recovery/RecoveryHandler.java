@@ -120,7 +120,7 @@ public final class RecoveryHandler implements RecoveryService {
             if (process == null || !member.reachable()) {
                 return name
                         + " is not reachable from this node; start it (with --accept-loss if its data"
- + " directory was restored from a copy), or do not name it";
+                        + " directory was restored from a copy), or do not name it";
             } else if (!recovery.hasHeard(process)) {
                 return name + " runs a version that does not know this command; upgrade all nodes first";
             }
@@ -139,7 +139,8 @@ public final class RecoveryHandler implements RecoveryService {
             if (!named.containsKey(member.node())
                     && (member.reachable()
                             || member.node().equals(recovery.self().node()))) {
-                return member.name() + " is running: name it, too, or stop it if you want to discard its data directory";
+                return member.name()
+                        + " is running: name it, too, or stop it if you want to discard its data directory";
             }
         }
         if (named.size() == view.members().size() && refillsAutomatically(view) && check.readsEverywhere()) {

@@ -156,12 +156,15 @@ public final class RecoveryState {
             return;
         }
         switch (ledger.receive(
-                from.node(), from.incarnation(), reported, dataDirectory.isRebuilding() || holdsNothing.getAsBoolean())) {
+                from.node(),
+                from.incarnation(),
+                reported,
+                dataDirectory.isRebuilding() || holdsNothing.getAsBoolean())) {
             case Finding.Nothing _ -> {}
             case Finding.News(var recovery) -> adopt(recovery);
             case Finding.Lost _ ->
                 stop.accept("an operator has declared this data directory lost (murmur recover), and the cluster has"
-                + " continued without it");
+                        + " continued without it");
         }
     }
 
@@ -197,7 +200,7 @@ public final class RecoveryState {
         } else if (isNew) {
             LOG.warn(
                     "An operator has declared all data directories lost except those of {} nodes: this node continues"
-                    + " with their data",
+                            + " with their data",
                     recovery.named().size());
             if (recovery.has(self.node(), self.incarnation())) {
                 isRestored = false;
@@ -213,7 +216,8 @@ public final class RecoveryState {
             filledAs = filling;
             return true;
         } catch (IOException failed) {
-            LOG.error("A recovery could not be stored, and this node waits to receive it again: {}", failed.getMessage());
+            LOG.error(
+                    "A recovery could not be stored, and this node waits to receive it again: {}", failed.getMessage());
             return false;
         }
     }

@@ -7,8 +7,8 @@ import io.murmur.access.UserLimits;
 import io.murmur.access.Users;
 import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.node.configuration.MissingVariable;
 import io.murmur.node.configuration.ConfigReader;
+import io.murmur.node.configuration.MissingVariable;
 import io.murmur.resp.CommandTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +58,8 @@ public final class AccessReader {
                 users.refuse(ConfigUtil.joinPath(name), "a block with a password");
             } else if (!isDefault && !userConfig.isSet(RULES)) {
                 userConfig.refuse(RULES, "what the user may do, such as \"~app:* +@read\"");
-            } else if (!isDefault || KEYS.stream().anyMatch(key -> userConfig.isSet(key) || userConfig.missingAt(key) != null)) {
+            } else if (!isDefault
+                    || KEYS.stream().anyMatch(key -> userConfig.isSet(key) || userConfig.missingAt(key) != null)) {
                 found.add(readOne(userConfig, name));
             }
         }
@@ -78,8 +79,10 @@ public final class AccessReader {
         List<String> words = new ArrayList<>();
         words.add("on");
         if (userConfig.isSet(RULES)) {
-            words.addAll(List.of(
-                    userConfig.text(RULES, "rules as ACL SETUSER takes them").trim().split("\\s+")));
+            words.addAll(List.of(userConfig
+                    .text(RULES, "rules as ACL SETUSER takes them")
+                    .trim()
+                    .split("\\s+")));
         } else if (userConfig.missingAt(RULES) != null) {
             userConfig.refuse(RULES, "rules as ACL SETUSER takes them, or left out");
         } else if (name.equals(User.DEFAULT)) {
@@ -98,7 +101,8 @@ public final class AccessReader {
         }
         MissingVariable variable = missingPassword(userConfig);
         if (variable != null && (passwords.isEmpty() || variable.effect() == MissingVariable.Effect.TEXT)) {
-            userConfig.refuse(variable.isAt(userConfig.pathOf(PASSWORD)) ? PASSWORD : PASSWORDS, "a password, or left out");
+            userConfig.refuse(
+                    variable.isAt(userConfig.pathOf(PASSWORD)) ? PASSWORD : PASSWORDS, "a password, or left out");
         } else if (passwords.isEmpty() && words.stream().noneMatch(AccessReader::makesPasswordOptional)) {
             userConfig.refuse(PASSWORD, "a password, or rules must say nopass or off");
         }
@@ -113,7 +117,9 @@ public final class AccessReader {
 
     private static UserLimits limits(ConfigReader userConfig) {
         return new UserLimits(
-                userConfig.isSet(CONNECTIONS) ? userConfig.integer(CONNECTIONS, 1, 1_000_000) : UserLimits.NONE.connectionsMax(),
+                userConfig.isSet(CONNECTIONS)
+                        ? userConfig.integer(CONNECTIONS, 1, 1_000_000)
+                        : UserLimits.NONE.connectionsMax(),
                 userConfig.isSet(COMMANDS) ? userConfig.integer(COMMANDS, 1, 1_000_000) : UserLimits.NONE.commandsMax(),
                 userConfig.isSet(BYTES) ? userConfig.size(BYTES, KIB, TIB) : UserLimits.NONE.bytesMax());
     }

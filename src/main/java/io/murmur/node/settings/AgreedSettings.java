@@ -65,12 +65,12 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
         String key = difference.key();
         if (difference.there().equals(TermsDifference.NOT_SET)) {
             return key + " has no effect, since the cluster was formed without it: its keys use"
-            + " murmur.namespaces.default";
+                    + " murmur.namespaces.default";
         } else if (difference.here().equals(TermsDifference.NOT_SET)) {
             return key
                     + " is not in this node's configuration, but stays in effect, since the cluster was formed with it";
         }
         return key + " is " + difference.here() + " in this node's configuration, but stays " + difference.there()
-        + ", the value that the cluster has agreed on";
+                + ", the value that the cluster has agreed on";
     }
 }

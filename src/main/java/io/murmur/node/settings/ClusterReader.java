@@ -129,8 +129,9 @@ final class ClusterReader {
         int http = ports.integer("http", 0, PORT_MAX);
         int internal = ports.integer("internal", 1, PORT_MAX);
         int links = ports.integer("links", 0, PORT_MAX);
-        SinglePort single =
-                ports.valueOf(SINGLE) == null ? DEFAULT_SINGLE_PORT : new SinglePort(ports.integer(SINGLE, 0, PORT_MAX), true);
+        SinglePort single = ports.valueOf(SINGLE) == null
+                ? DEFAULT_SINGLE_PORT
+                : new SinglePort(ports.integer(SINGLE, 0, PORT_MAX), true);
         checkDistinct(redis, single, http, internal, links);
         NodePlace.BehindProxy proxied = behindProxy(links);
         DataLocation data = DataLocation.read(node, base);

@@ -16,9 +16,9 @@ import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.machine.dialogue.Quorums;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.Problems;
-import io.murmur.node.configuration.ConfigReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -250,7 +250,8 @@ public final class ClusterRules {
     private static void requireMeaning(String key, ReplicationProtocol protocol) {
         String ignored = switch (protocol.kind(true)) {
             case NamespaceKind.Leaderless _ -> null;
-            case NamespaceKind.Raft _ -> key.equals(TOGETHER) ? null : "which has only the settings together and commit";
+            case NamespaceKind.Raft _ ->
+                key.equals(TOGETHER) ? null : "which has only the settings together and commit";
             case NamespaceKind.Paxos _ -> "which has no settings";
         };
         if (ignored != null && !key.equals(NamespaceReader.COMMIT)) {

@@ -1,7 +1,7 @@
 package io.murmur.node.settings;
 
-import io.murmur.node.configuration.MissingVariable;
 import io.murmur.node.configuration.ConfigReader;
+import io.murmur.node.configuration.MissingVariable;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -48,7 +48,8 @@ public record DataLocation(Path path, @Nullable Path former) {
                     path, written.isAbsolute() ? null : written.toAbsolutePath().normalize());
         } catch (InvalidPathException e) {
             node.refuse(
-                    KEY, ALLOWED + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
+                    KEY,
+                    ALLOWED + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
             return NONE;
         }
     }

@@ -160,7 +160,8 @@ final class LimitReader {
 
     FrameLimits frames() {
         ConfigReader frames = all.at("frames");
-        return new FrameLimits((int) frames.size("bytes-max", KIB, 4 * MIB), frames.integer("messages-max", 1, 1 << 16));
+        return new FrameLimits(
+                (int) frames.size("bytes-max", KIB, 4 * MIB), frames.integer("messages-max", 1, 1 << 16));
     }
 
     BootstrapLimits bootstrap() {

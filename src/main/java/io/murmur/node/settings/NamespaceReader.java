@@ -67,7 +67,8 @@ final class NamespaceReader {
         List<Namespace> named = names.stream().map(this::readOne).toList();
         StringBuilder canonical = new StringBuilder(describe(defaultNamespace));
         named.forEach(namespace -> canonical.append(' ').append(describe(namespace)));
-        return new NamespaceSettings(new Namespaces(defaultNamespace, named), canonical.toString(), List.copyOf(warnings));
+        return new NamespaceSettings(
+                new Namespaces(defaultNamespace, named), canonical.toString(), List.copyOf(warnings));
     }
 
     private Namespace readOne(String name) {
@@ -75,7 +76,7 @@ final class NamespaceReader {
         if (!NAME.matcher(name).matches()) {
             all.problems()
                     .add(namespaceConfig.path() + " is not a valid name; a namespace name has 1 to 64 characters,"
-                    + " none of them a space, a colon or a brace");
+                            + " none of them a space, a colon or a brace");
         }
         int majority = Quorums.majorityOf(replicas);
         int writeQuorum = namespaceConfig.integerOr(MAJORITY, majority, "write-quorum", 1, replicas);
@@ -87,7 +88,8 @@ final class NamespaceReader {
         CommitProtocol commit = namespaceConfig.choice(COMMIT, COMMITS);
         if (commit != CommitProtocol.OFF && !mayCommit(protocol.word(), wordFor(SWITCHES, together))) {
             all.problems()
-                    .add(namespaceConfig.pathOf(COMMIT) + " is " + commit.word() + ", which needs protocol = raft and together ="
+                    .add(namespaceConfig.pathOf(COMMIT) + " is " + commit.word()
+                            + ", which needs protocol = raft and together ="
                             + " off"
                             + (protocol == ReplicationProtocol.RAFT
                                     ? "; with together = on, any keys can be in one transaction already"
@@ -127,7 +129,8 @@ final class NamespaceReader {
         ReadRepair repair = namespaceConfig.choice("read-repair", REPAIRS);
         boolean sloppy = namespaceConfig.choice("sloppy", SWITCHES);
         if (repair != ReadRepair.BLOCKING && 2 * readQuorum > replicas) {
-            warnings.add(namespaceConfig.path() + ": a later read may show an older value than an earlier one, although a read asks"
+            warnings.add(namespaceConfig.path()
+                    + ": a later read may show an older value than an earlier one, although a read asks"
                     + " a majority, since read-repair is " + wordFor(REPAIRS, repair));
         }
         return new Namespace(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy);

@@ -95,8 +95,9 @@ public record NodeSettings(
         if (content.isEmpty()) {
             String emptyFileMessage = ConfigurationFile.emptyFileMessage(file);
             if (!environment.keySet().containsAll(REQUIRED)) {
-                throw new BadSettings(List.of(emptyFileMessage + ". A node needs at least murmur.node.name, murmur.node.data,"
-                + " murmur.cluster.nodes and its security settings"));
+                throw new BadSettings(
+                        List.of(emptyFileMessage + ". A node needs at least murmur.node.name, murmur.node.data,"
+                                + " murmur.cluster.nodes and its security settings"));
             }
             warnings.add(emptyFileMessage + ", so only environment variables and defaults apply");
         }
@@ -115,11 +116,13 @@ public record NodeSettings(
         OpenFiles shares = OpenFiles.of(files.free(), nodes, redis.connectionsMax(), http.connectionsMax());
         List<String> allWarnings = new ArrayList<>(warnings);
         if (shares.redisConnections() < redis.connectionsMax() || shares.httpConnections() < http.connectionsMax()) {
-            allWarnings.add("this process may have " + files.limit() + " files open: it accepts " + shares.redisConnections()
-            + " client connections instead of " + redis.connectionsMax()
-            + " (murmur.redis.connections-max), and " + shares.httpConnections() + " HTTP connections instead of "
-            + http.connectionsMax() + " (murmur.http.connections-max). To allow all of them, raise the limit"
-            + " (ulimit -n, LimitNOFILE of systemd) to "
+            allWarnings.add("this process may have " + files.limit() + " files open: it accepts "
+                    + shares.redisConnections()
+                    + " client connections instead of " + redis.connectionsMax()
+                    + " (murmur.redis.connections-max), and " + shares.httpConnections()
+                    + " HTTP connections instead of "
+                    + http.connectionsMax() + " (murmur.http.connections-max). To allow all of them, raise the limit"
+                    + " (ulimit -n, LimitNOFILE of systemd) to "
                     + (files.open() + OpenFiles.needed(nodes, redis.connectionsMax(), http.connectionsMax())));
         }
         return new NodeSettings(

@@ -84,7 +84,10 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
 
     /// Returns how many free descriptors all configured limits need together.
     public static long needed(int nodes, int redisMax, int httpMax) {
-        return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax) + RESERVED_PERMANENT + RESERVED_TEMPORARY + (long) nodes * PER_NODE;
+        return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax)
+                + RESERVED_PERMANENT
+                + RESERVED_TEMPORARY
+                + (long) nodes * PER_NODE;
     }
 
     static long parse(List<String> lines) {

@@ -34,8 +34,8 @@ final class RedisReader {
     /// Reads the settings of the Redis server. Returns null if they have problems.
     ///
     /// @param redis the settings below `murmur.redis`
-    /// @param messageBytesMax the maximum size of a message between nodes. A message must have space for a value and
-    ///     one sibling.
+    /// @param messageBytesMax the maximum size of a message between nodes. A message must have space for a value
+    ///     and one sibling.
     static @Nullable RedisServerSettings read(ConfigReader redis, NodePlace place, long messageBytesMax) {
         int before = redis.problems().count();
         long heapBytes = Runtime.getRuntime().maxMemory();

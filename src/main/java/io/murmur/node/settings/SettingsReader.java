@@ -13,10 +13,10 @@ import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.configuration.ConfigReader;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.MissingVariable;
 import io.murmur.node.configuration.Problems;
-import io.murmur.node.configuration.ConfigReader;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.storage.rocks.StorageSettings;
@@ -50,7 +50,8 @@ final class SettingsReader {
         this.base = base;
         this.config = filled(complete);
         this.problems = problems;
-        this.all = ConfigReader.of(config, ConfigurationFile.reference(), problems).at(ConfigurationFile.ROOT);
+        this.all =
+                ConfigReader.of(config, ConfigurationFile.reference(), problems).at(ConfigurationFile.ROOT);
     }
 
     /// Fills in the values that a named namespace omits from the default namespace.

@@ -110,7 +110,8 @@ final class TlsReader {
         } catch (InvalidPathException e) {
             tls.refuse(
                     key,
-                    allowed(key) + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
+                    allowed(key)
+                            + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
             return null;
         }
     }

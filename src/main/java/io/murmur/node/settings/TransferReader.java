@@ -51,7 +51,8 @@ final class TransferReader {
             return null;
         }
         int messageBytesMax = transfer.valueOf(MESSAGE) == null
-                ? (int) Math.min(DEFAULT_MESSAGE_BYTES, Math.min(outgoing.bytesPerPeerMax(), incoming.bytesPerPeerMax()))
+                ? (int) Math.min(
+                        DEFAULT_MESSAGE_BYTES, Math.min(outgoing.bytesPerPeerMax(), incoming.bytesPerPeerMax()))
                 : (int) transfer.size(MESSAGE, KIB, GIB);
         try {
             return new TransferLimits(

@@ -51,7 +51,8 @@ public final class AddressBook {
     /// @param peerAddresses the addresses for Pekko remoting, which this class keeps up to date
     /// @param tls the TLS setup, whose trusted hosts this class keeps up to date. Null if connections between nodes
     ///     are not encrypted.
-    public AddressBook(ClusterSettings configured, NodeAddress own, PeerAddresses peerAddresses, @Nullable NodeTls tls) {
+    public AddressBook(
+            ClusterSettings configured, NodeAddress own, PeerAddresses peerAddresses, @Nullable NodeTls tls) {
         this.configured = configured;
         this.own = own;
         this.current = configured;
@@ -170,8 +171,9 @@ public final class AddressBook {
                 formed.rules(),
                 formed.stewards(),
                 formed.lost().stream()
-                        .map(lost ->
-                                isRelocated ? new FormedCluster.Lost(lost.was().at("", false), lost.replacement()) : lost)
+                        .map(lost -> isRelocated
+                                ? new FormedCluster.Lost(lost.was().at("", false), lost.replacement())
+                                : lost)
                         .toList(),
                 formed.planning());
     }

@@ -86,8 +86,8 @@ public final class DuplicateNodes {
                 if (!misplaced && !found) {
                     LOG.warn(
                             "Other nodes expect this node at {}, not at {}: until they send heartbeats to it, it"
-                            + " accepts no writes and answers no reads (murmur.cluster.nodes must be the"
-                            + " same on all nodes)",
+                                    + " accepts no writes and answers no reads (murmur.cluster.nodes must be the"
+                                    + " same on all nodes)",
                             address,
                             detector.self().address());
                 }

@@ -7,8 +7,8 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.features.FeatureAgreement;
-import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelAnnouncement;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.DirectoryLevel;
@@ -128,8 +128,8 @@ public final class FeatureTracker implements CommonFeatures {
     }
 
     /// Returns whether numbered databases are on. A cluster that was formed without them uses them only after an
-    /// operator has switched them on. Until then, its clients that select a database other than 0 have their keys in
-    /// database 0.
+    /// operator has switched them on. Until then, its clients that select a database other than 0 have their keys
+    /// in database 0.
     private boolean hasDatabases() {
         return formedWithDatabases || stored.databases();
     }

@@ -8,8 +8,8 @@ import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.features.Feature;
-import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelAnnouncement;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.link.FrameLinks;
 import io.murmur.machine.Message;
 import io.murmur.wire.Frame;
@@ -164,8 +164,8 @@ public final class FrameGreeter implements AddressSender {
     /// Returns a mailbox that sends frames to whichever process is at the address when they arrive.
     ///
     /// A frame that no link accepts goes to the node's frame actor through Pekko remoting, and may overtake earlier
-    /// frames. Large frames are dropped while the other node is not reading earlier ones, because they would fill the
-    /// memory on either side.
+    /// frames. Large frames are dropped while the other node is not reading earlier ones, because they would fill
+    /// the memory on either side.
     public Consumer<Frame> mailboxAt(String hostAndPort) {
         return new Mailbox(hostAndPort);
     }

@@ -11,8 +11,8 @@ import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
-import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelAnnouncement;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Message;
@@ -44,7 +44,8 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     public interface LinkMaker {
         /// Called when a node, which may be a member, announces that it accepts links on `port`.
         ///
-        /// @param address the address that the node has reported for its machine, or null if it has reported none
+        /// @param address the address that the node has reported for its machine, or null if it has reported
+        ///     none
         void reach(Peer process, int port, @Nullable String address);
     }
 
@@ -172,7 +173,8 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     public void dropped(@Nullable FrameHeader header, String detail) {
         String senderId = header == null ? "" : header.sender().node().toString();
         if (membership != null && mayLog(senderId)) {
-            LOG.info("Dropped: {} (further drops from this sender are only counted, see murmur_frames_dropped)", detail);
+            LOG.info(
+                    "Dropped: {} (further drops from this sender are only counted, see murmur_frames_dropped)", detail);
         }
     }
 

@@ -40,7 +40,8 @@ public interface Network {
     };
 
     /// Returns the address under which other machines see this machine, or null if it has no route to other machines.
-    /// Sends no packets. The operating system only looks up the route to an unused documentation address (RFC 5737).
+    /// Sends no packets. The operating system only looks up the route to an unused documentation address (RFC
+    /// 5737).
     static @Nullable String seenByOthers(String bindHost) {
         try (DatagramSocket socket = new DatagramSocket()) {
             InetAddress bound = InetAddress.getByName(bindHost);

@@ -154,7 +154,7 @@ public final class PeerAddresses {
             return;
         }
         String message = "a node named " + node.name() + " reports the address " + target + ", but"
-        + " murmur.cluster.nodes has " + node + " here; configure the same address on both nodes";
+                + " murmur.cluster.nodes has " + node + " here; configure the same address on both nodes";
         if (!message.equals(mismatches.put(node.name(), message))) {
             LOG.warn("{}", message);
         }

@@ -41,8 +41,8 @@ public final class PlainPorts {
     }
 
     /// Records the report of a process. While a member is unreachable, the report of any of its processes is
-    /// recorded, because a new process reports before membership accepts it. While the accepted process is reachable,
-    /// a second process such as a copy is ignored.
+    /// recorded, because a new process reports before membership accepts it. While the accepted process is
+    /// reachable, a second process such as a copy is ignored.
     void hear(NodeId node, long boot, PlainPortAnnouncement report) {
         MembershipView view = members.get();
         MemberView member = view == null ? null : view.member(node);

@@ -29,7 +29,8 @@ public final class StuckConnections {
 
     /// Starts to check the connections every second.
     public StuckConnections(ActorSystem<?> system) {
-        var _ = system.scheduler().scheduleWithFixedDelay(CHECK_INTERVAL, CHECK_INTERVAL, this::check, system.executionContext());
+        var _ = system.scheduler()
+                .scheduleWithFixedDelay(CHECK_INTERVAL, CHECK_INTERVAL, this::check, system.executionContext());
     }
 
     /// Sets the ports of the unreachable nodes.

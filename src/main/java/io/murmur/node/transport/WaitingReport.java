@@ -42,7 +42,8 @@ public final class WaitingReport implements AutoCloseable {
         this.cluster = cluster;
         this.peers = peers;
         this.network = network;
-        var _ = scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(
+                this::check, CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     public synchronized void waitFor(String detail, List<String> names) {
@@ -80,14 +81,14 @@ public final class WaitingReport implements AutoCloseable {
         List<InetAddress> addresses = network.addressesOf(node.host());
         if (addresses.isEmpty()) {
             return "the host name " + node.host() + " (" + node + ") cannot be resolved: correct the name, or add it"
-            + " to DNS or /etc/hosts";
+                    + " to DNS or /etc/hosts";
         }
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(addresses.getFirst(), node.port()), CONNECT_MILLIS_MAX);
             return "a process is listening at " + node.target() + ", but has not replied: check its log";
         } catch (ConnectException refused) {
             return "nothing is listening at " + node.target() + ": start " + node.name()
-            + ", or check its murmur.node.bind";
+                    + ", or check its murmur.node.bind";
         } catch (SocketTimeoutException timeout) {
             return "the connection to " + node.target() + " timed out: the machine is off, or a firewall blocks it";
         } catch (IOException failed) {

@@ -75,14 +75,16 @@ public final class CertificateWatch {
         List<Flaw> flaws = certificates.flaws(now);
         refuse(flaws.stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED));
         return Stream.concat(
-                        warningsOf(flaws), certificates.state(now, settings.tls().expiryWarning()).warnings().stream())
+                        warningsOf(flaws),
+                        certificates.state(now, settings.tls().expiryWarning()).warnings().stream())
                 .toList();
     }
 
     /// Validates the certificates before a node starts.
     ///
-    /// A node that has data starts with any certificate that can be loaded, because it picks up a renewed certificate
-    /// while it runs. An unknown authority never prevents a start, because other nodes may know that authority.
+    /// A node that has data starts with any certificate that can be loaded, because it picks up a renewed
+    /// certificate while it runs. An unknown authority never prevents a start, because other nodes may know that
+    /// authority.
     ///
     /// @param isNew whether the node has no data yet
     /// @throws BadSettings with a message for each reason why the node must not start

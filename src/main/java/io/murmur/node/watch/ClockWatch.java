@@ -39,7 +39,7 @@ public final class ClockWatch {
             jumpedMillis.addAndGet(jump);
             LOG.warn(
                     "The time of the cluster has jumped {} by {}. Key expiry depends on this time, so check the"
-                    + " clocks of all nodes",
+                            + " clocks of all nodes",
                     jump > 0 ? "ahead" : "back",
                     shown(Math.abs(jump)));
         }
@@ -49,7 +49,7 @@ public final class ClockWatch {
         if (aheadMillis > 0 && !wasAhead) {
             LOG.warn(
                     "This node holds writes from {} in the future: the clocks were ahead, or are behind now. Keys whose"
-                    + " expiry was set at that time live longer by the same amount",
+                            + " expiry was set at that time live longer by the same amount",
                     shown(ahead));
         }
     }

@@ -43,7 +43,8 @@ public final class HeapGrowth {
     private static void collect(MemoryPoolMXBean pool) {
         System.gc();
         MemoryUsage remaining = pool.getUsage();
-        pool.setUsageThreshold(Math.min(remaining.getMax(), Math.max(defaultThreshold(remaining), remaining.getUsed() / 2 * 3)));
+        pool.setUsageThreshold(
+                Math.min(remaining.getMax(), Math.max(defaultThreshold(remaining), remaining.getUsed() / 2 * 3)));
     }
 
     /// Returns the normal threshold, which is half of the initial space for old objects. Pages that were never

@@ -52,7 +52,9 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
         } else if (view.enough()) {
             // After a quick restart, other nodes accept the new process only when the old process counts as
             // unreachable.
-            return running ? TIMEOUT_FACTOR * unreachableMillis : unreachableMillis + EXTRA_HEARTBEATS * heartbeatMillis;
+            return running
+                    ? TIMEOUT_FACTOR * unreachableMillis
+                    : unreachableMillis + EXTRA_HEARTBEATS * heartbeatMillis;
         }
         return (running ? TIMEOUT_FACTOR_IF_RUNNING : TIMEOUT_FACTOR) * unreachableMillis;
     }

@@ -51,7 +51,8 @@ public final class ShardWatch implements AutoCloseable {
         this.watch = new ThreadWatch(loop, this::cpuNanos, isWaiting, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
         this.stuckMessage = "the thread of raft and paxos namespaces has made no progress for " + stuckMillis + " ms";
         loop.execute(() -> thread = Thread.currentThread());
-        var _ = scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(
+                this::check, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private long cpuNanos() {

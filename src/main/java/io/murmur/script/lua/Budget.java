@@ -77,7 +77,8 @@ public final class Budget {
         bytes = Math.min(bytes, retainedBytes + liveBytes);
         // Keep a minimum distance between measurements. Close to the limit, the script is aborted instead of being
         // measured repeatedly.
-        measureAt = bytes + Math.max((limits.scriptBytes() - bytes) / 2, limits.scriptBytes() / MEASURE_INTERVAL_DIVISOR);
+        measureAt =
+                bytes + Math.max((limits.scriptBytes() - bytes) / 2, limits.scriptBytes() / MEASURE_INTERVAL_DIVISOR);
         wantsMeasuring = false;
     }
 

@@ -16,7 +16,8 @@ public final class Compiler {
 
     /// Matches the constructs that can make compilation take quadratic time. LuaJ keeps jumps, labels, and strings
     /// with equal hashes in lists, and in the worst case scans a whole list for each of them.
-    private static final Pattern QUADRATIC_CONSTRUCTS = Pattern.compile("(?:and|or|elseif|break|goto)\\b|::|[\"'][^\"'\n]{32}");
+    private static final Pattern QUADRATIC_CONSTRUCTS =
+            Pattern.compile("(?:and|or|elseif|break|goto)\\b|::|[\"'][^\"'\n]{32}");
 
     static {
         // LuaJ folds constants such as 2^0.5 with an approximation, unless this library has been instantiated.
@@ -33,7 +34,8 @@ public final class Compiler {
         if (source.length > SOURCE_BYTES_MAX) {
             throw ScriptError.of(name + ": source is longer than " + SOURCE_BYTES_MAX + " bytes");
         }
-        long quadraticCount = QUADRATIC_CONSTRUCTS.matcher(Values.text(source)).results().count();
+        long quadraticCount =
+                QUADRATIC_CONSTRUCTS.matcher(Values.text(source)).results().count();
         budget.work(STEPS_AT_LEAST + (long) STEPS_PER_BYTE * source.length + quadraticCount * quadraticCount / 2);
         budget.allocate((long) MEMORY_PER_SOURCE_BYTE * source.length);
         try {

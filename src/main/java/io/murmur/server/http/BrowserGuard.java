@@ -56,8 +56,8 @@ record BrowserGuard(List<String> hosts) {
     /// Returns whether a request seems to come from a browser.
     ///
     /// When a page reads from its own host over plain HTTP, the request has neither `Origin` nor `Sec-Fetch-Site`.
-    /// Some browsers also let pages replace `User-Agent`. This method therefore also looks for headers that browsers
-    /// add to every request.
+    /// Some browsers also let pages replace `User-Agent`. This method therefore also looks for headers that
+    /// browsers add to every request.
     private static boolean isFromBrowser(HttpRequest request) {
         if (has(request, ORIGIN) || has(request, SITE)) {
             return true;

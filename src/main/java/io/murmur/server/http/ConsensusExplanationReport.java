@@ -80,7 +80,9 @@ final class ConsensusExplanationReport {
         Key key = report.key();
         Namespace namespace = agreement.namespaces().of(key);
         NodeId leader = report.leader();
-        HeldRow shown = currentRow != null && currentRow.exists() && currentRow.expiresAt() > now.toEpochMilli() ? currentRow : null;
+        HeldRow shown = currentRow != null && currentRow.exists() && currentRow.expiresAt() > now.toEpochMilli()
+                ? currentRow
+                : null;
         return new Explanation(
                 Explanation.FORMAT,
                 view.identity().name(),
@@ -137,7 +139,9 @@ final class ConsensusExplanationReport {
 
     private String why() {
         if (currentRow == null) {
-            return isPaxos ? "no majority of the replicas has reported the same value" : "no replica has reported the key";
+            return isPaxos
+                    ? "no majority of the replicas has reported the same value"
+                    : "no replica has reported the key";
         } else if (!currentRow.exists()) {
             return "the key does not exist";
         } else if (currentRow.expiresAt() <= now.toEpochMilli()) {

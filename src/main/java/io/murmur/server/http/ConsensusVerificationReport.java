@@ -89,7 +89,8 @@ final class ConsensusVerificationReport {
             if (row.exists()) {
                 held.put(
                         names.of(replica),
-                        new ConsensusVerification.Row(row.index(), HexFormat.of().toHexDigits(row.digest())));
+                        new ConsensusVerification.Row(
+                                row.index(), HexFormat.of().toHexDigits(row.digest())));
             }
         });
         return new ConsensusVerification.Key(Preview.of(differing.key()), held);

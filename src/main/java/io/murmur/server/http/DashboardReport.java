@@ -26,7 +26,9 @@ final class DashboardReport {
                 CommandsDocument.FORMAT,
                 activity.seconds(),
                 activity.hotKeys().stream().map(DashboardReport::describe).toList(),
-                activity.slowCommands().stream().map(slow -> describe(slow, names)).toList());
+                activity.slowCommands().stream()
+                        .map(slow -> describe(slow, names))
+                        .toList());
     }
 
     private static CommandsDocument.HotKey describe(Activity.HotKey hot) {

@@ -25,7 +25,8 @@ final class DatabasesPage {
             return HttpRoutes.textResponse(
                     503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
         } else if (!request.method().equals(HttpMethods.POST)) {
-            return HttpRoutes.textResponse(405, "Use POST to enable databases; /status shows whether they are enabled.");
+            return HttpRoutes.textResponse(
+                    405, "Use POST to enable databases; /status shows whether they are enabled.");
         } else if (!LocalRequests.isFromLocalMachine(request)) {
             return HttpRoutes.textResponse(
                     403, "Databases can be enabled only from the machine of a node: run murmur databases there.");

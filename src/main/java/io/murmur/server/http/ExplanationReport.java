@@ -184,7 +184,7 @@ final class ExplanationReport {
                 ? "it is the latest of " + versions + " versions"
                 : "of " + versions
                         + " concurrent versions it has the latest timestamp (the writer breaks ties); KV.GET"
- + " shows all versions";
+                        + " shows all versions";
     }
 
     private Explanation.Version version(Sibling sibling) {
@@ -289,7 +289,8 @@ final class ExplanationReport {
         boolean behind = false;
         if (object != null) {
             for (int i = 0; i < object.context().size(); i++) {
-                context.put(writer(object.context().actorAt(i)), object.context().counterAt(i));
+                context.put(
+                        writer(object.context().actorAt(i)), object.context().counterAt(i));
             }
             for (Dot dot : liveEvents.keySet()) {
                 boolean lacks = !object.context().covers(dot);

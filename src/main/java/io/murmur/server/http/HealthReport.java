@@ -142,7 +142,8 @@ final class HealthReport {
     /// Returns the namespaces in which reads or writes can fail if `failures` more nodes fail.
     private List<String> failingAfter(int failures) {
         return cluster.namespaces().stream()
-                .filter(namespace -> availableTo(namespace) - failures < Math.max(namespace.writeOwners(), namespace.readOwners()))
+                .filter(namespace ->
+                        availableTo(namespace) - failures < Math.max(namespace.writeOwners(), namespace.readOwners()))
                 .map(NodeStatus.Namespace::name)
                 .toList();
     }

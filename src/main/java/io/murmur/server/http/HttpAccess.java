@@ -51,7 +51,8 @@ final class HttpAccess {
     CompletionStage<HttpResponse> answer(
             HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> page) {
         User defaultUser = users.find(User.DEFAULT);
-        User anonymous = defaultUser != null && defaultUser.isOn() && defaultUser.needsNoPassword() ? defaultUser : null;
+        User anonymous =
+                defaultUser != null && defaultUser.isOn() && defaultUser.needsNoPassword() ? defaultUser : null;
         if (request.getUri().path().startsWith(HEALTH)) {
             return page.apply(request).thenApply(this::withProcessHeader);
         }
@@ -105,7 +106,7 @@ final class HttpAccess {
                         hasCredentials
                                 ? "The user name or password is wrong, or the user is disabled."
                                 : "This page needs a user and a password. With bin/murmur, pass --user and"
-                                + " either MURMUR_PASSWORD or --password-file.")
+                                        + " either MURMUR_PASSWORD or --password-file.")
                 .addHeader(CHALLENGE);
     }
 
@@ -130,7 +131,8 @@ final class HttpAccess {
         } else if (request.getHeader(AUTHORIZATION).isEmpty()) {
             return unauthorized(request, false, user.name());
         }
-        auditRefusal(refusal.reason() == Refusal.Reason.KEY ? Audit.Reason.KEY : Audit.Reason.COMMAND, user.name(), request);
+        auditRefusal(
+                refusal.reason() == Refusal.Reason.KEY ? Audit.Reason.KEY : Audit.Reason.COMMAND, user.name(), request);
         return HttpRoutes.textResponse(403, refusal.message() + "; this page needs that permission.");
     }
 
@@ -147,7 +149,8 @@ final class HttpAccess {
                 ? Objects.requireNonNullElse(failure.getCause(), failure)
                 : failure;
         return switch (cause) {
-            case RejectedExecutionException full -> HttpRoutes.textResponse(503, "Not done: " + full.getMessage() + ".");
+            case RejectedExecutionException full ->
+                HttpRoutes.textResponse(503, "Not done: " + full.getMessage() + ".");
             case IllegalArgumentException invalid -> HttpRoutes.textResponse(400, String.valueOf(invalid.getMessage()));
             case Throwable unexpected -> throw new CompletionException(unexpected);
         };

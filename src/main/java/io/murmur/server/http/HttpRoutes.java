@@ -117,7 +117,8 @@ final class HttpRoutes {
     private static Optional<HttpResponse> refusalOf(HttpRequest request) {
         if (!request.method().equals(HttpMethods.GET)) {
             String method = request.method().value();
-            HttpResponse refusal = textResponse(405, method + " is not allowed: this path is read-only; use GET or HEAD.");
+            HttpResponse refusal =
+                    textResponse(405, method + " is not allowed: this path is read-only; use GET or HEAD.");
             return Optional.of(refusal.addHeader(Allow.create(HttpMethods.GET, HttpMethods.HEAD)));
         }
         return request.entity().isKnownEmpty()
@@ -137,7 +138,9 @@ final class HttpRoutes {
                 Objects.requireNonNullElseGet(
                         DashboardFiles.find(request.getUri().path()),
                         () -> textResponse(
-                                404, "There is no page at this path. The pages are " + ALL_PATHS + ", and the dashboard at /."));
+                                404,
+                                "There is no page at this path. The pages are " + ALL_PATHS
+                                        + ", and the dashboard at /."));
         };
     }
 
@@ -205,7 +208,8 @@ final class HttpRoutes {
         return view.explain(key, isLocal).thenApply(found -> switch (found) {
             case NodeView.LeaderlessKey(var report) ->
                 json(200, StatusJson.write(ExplanationReport.of(view, agreement, report)));
-            case NodeView.ConsensusKey consensusKey -> json(200, StatusJson.write(ConsensusExplanationReport.of(view, agreement, consensusKey)));
+            case NodeView.ConsensusKey consensusKey ->
+                json(200, StatusJson.write(ConsensusExplanationReport.of(view, agreement, consensusKey)));
         });
     }
 

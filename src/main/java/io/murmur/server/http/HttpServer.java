@@ -141,8 +141,8 @@ public final class HttpServer {
     }
 
     private static ServerSettings serverSettings(ClassicActorSystemProvider system, HttpServerSettings settings) {
-        Config overrides = ConfigFactory.parseString(LIMITS + "pekko.http.server.idle-timeout = " + settings.idleMillis()
-                + "ms\npekko.http.server.max-connections = " + settings.connectionsMax());
+        Config overrides = ConfigFactory.parseString(LIMITS + "pekko.http.server.idle-timeout = "
+                + settings.idleMillis() + "ms\npekko.http.server.max-connections = " + settings.connectionsMax());
         return ServerSettings.create(
                 overrides.withFallback(system.classicSystem().settings().config()));
     }

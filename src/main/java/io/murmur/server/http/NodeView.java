@@ -109,7 +109,11 @@ public interface NodeView {
     /// @param consensusPartitions the results for the partitions of `raft` and `paxos` namespaces
     /// @param seconds the duration of the audit
     /// @param agreementAgeSeconds the time since this node last held the same data as all its peers
-    record AuditResult(AuditReport report, List<ConsensusPartition> consensusPartitions, double seconds, double agreementAgeSeconds) {
+    record AuditResult(
+            AuditReport report,
+            List<ConsensusPartition> consensusPartitions,
+            double seconds,
+            double agreementAgeSeconds) {
         public AuditResult {
             consensusPartitions = List.copyOf(consensusPartitions);
         }
@@ -118,7 +122,8 @@ public interface NodeView {
         public AuditResult plus(AuditResult other) {
             return new AuditResult(
                     other.report.equals(AuditReport.EMPTY) ? report : other.report,
-                    Stream.concat(consensusPartitions.stream(), other.consensusPartitions.stream()).toList(),
+                    Stream.concat(consensusPartitions.stream(), other.consensusPartitions.stream())
+                            .toList(),
                     Math.max(seconds, other.seconds),
                     Math.max(agreementAgeSeconds, other.agreementAgeSeconds));
         }

@@ -143,13 +143,15 @@ final class StatusReport {
         int ownedFirst = 0;
         for (int partition = 0; partition < partitionMap.partitions().count(); partition++) {
             List<NodeId> replicas = partitionMap.replicasOf(partition);
-            int availableReplicas = (int) replicas.stream().filter(available::contains).count();
+            int availableReplicas =
+                    (int) replicas.stream().filter(available::contains).count();
             byAvailable.merge(availableReplicas, 1, Integer::sum);
             owned += replicas.contains(identity.id()) ? 1 : 0;
             ownedFirst += replicas.getFirst().equals(identity.id()) ? 1 : 0;
             if (withEach) {
                 List<String> replicaNames = replicas.stream().map(names::of).toList();
-                each.add(new NodeStatus.Partition(partition, partitionMap.epochOf(partition), replicaNames, availableReplicas));
+                each.add(new NodeStatus.Partition(
+                        partition, partitionMap.epochOf(partition), replicaNames, availableReplicas));
             }
         }
         List<NodeId> ids = members.stream()

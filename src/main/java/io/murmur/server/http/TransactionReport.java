@@ -46,7 +46,8 @@ final class TransactionReport {
             String name = nameOf(coordinatorOf(transaction));
             entries.merge(
                     List.of(name, transaction.namespace()),
-                    new NodeStatus.BlockedTransactions(name, transaction.namespace(), 1, transaction.ageMillis() / MILLIS_PER_SECOND),
+                    new NodeStatus.BlockedTransactions(
+                            name, transaction.namespace(), 1, transaction.ageMillis() / MILLIS_PER_SECOND),
                     (older, _) -> new NodeStatus.BlockedTransactions(
                             name, transaction.namespace(), older.count() + 1, older.oldestSeconds()));
         }
@@ -75,8 +76,14 @@ final class TransactionReport {
         return new TransactionsDocument(all);
     }
 
-    private TransactionsDocument.Transaction describe(TransactionService.Blocked transaction, @Nullable String outcome) {
-        return describe(transaction.header().id(), transaction.namespace(), transaction.header().groups(), transaction.ageMillis(), outcome);
+    private TransactionsDocument.Transaction describe(
+            TransactionService.Blocked transaction, @Nullable String outcome) {
+        return describe(
+                transaction.header().id(),
+                transaction.namespace(),
+                transaction.header().groups(),
+                transaction.ageMillis(),
+                outcome);
     }
 
     private TransactionsDocument.Transaction describe(

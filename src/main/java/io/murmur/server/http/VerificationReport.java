@@ -49,7 +49,8 @@ final class VerificationReport {
                 audited.seconds(),
                 text(worst(audited)),
                 report.finished()
-                        && audited.consensusPartitions().stream().allMatch(compared -> compared.found().isFinished()),
+                        && audited.consensusPartitions().stream()
+                                .allMatch(compared -> compared.found().isFinished()),
                 reads,
                 report.partitions().stream()
                         .mapToLong(found -> found.counts().rows())

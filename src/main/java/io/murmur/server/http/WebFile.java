@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record WebFile(String mediaType, String text) {
 
     /// The value for the header `Content-Security-Policy`. The pages display keys and values that clients have
-    /// written. Even if a browser interpreted one of them as markup, this policy would keep it from running a script
-    /// or loading content from elsewhere.
+    /// written. Even if a browser interpreted one of them as markup, this policy would keep it from running a
+    /// script or loading content from elsewhere.
     public static final String POLICY =
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 

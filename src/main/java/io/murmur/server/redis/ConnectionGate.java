@@ -1,8 +1,8 @@
 package io.murmur.server.redis;
 
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.connection.ConnectionHandler;
 import io.murmur.server.redis.connection.ConnectionDependencies;
+import io.murmur.server.redis.connection.ConnectionHandler;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// all ports together.
 final class ConnectionGate {
 
-    private static final byte[] TOO_MANY_CLIENTS = "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] TOO_MANY_CLIENTS =
+            "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
 
     private final int connectionsMax;
     private final ConnectionDependencies dependencies;
@@ -66,7 +67,8 @@ final class ConnectionGate {
                 channel.config().setAutoRead(false);
                 // A TLS client could not read an unencrypted error, so it is only disconnected.
                 boolean acceptsPlainText = encryption == null || !encryption.isRequired();
-                var _ = channel.writeAndFlush(acceptsPlainText ? Unpooled.wrappedBuffer(TOO_MANY_CLIENTS) : Unpooled.EMPTY_BUFFER)
+                var _ = channel.writeAndFlush(
+                                acceptsPlainText ? Unpooled.wrappedBuffer(TOO_MANY_CLIENTS) : Unpooled.EMPTY_BUFFER)
                         .addListener(ChannelFutureListener.CLOSE);
             } else {
                 if (encryption != null) {

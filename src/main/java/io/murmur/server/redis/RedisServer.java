@@ -15,8 +15,8 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.murmur.server.redis.connection.LargeArguments;
 import io.murmur.server.redis.connection.MemoryBudget;
-import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.group.CommandMeter;
+import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.session.ServerStatistics;
@@ -221,7 +221,7 @@ public final class RedisServer {
             }
             LOG.warn(
                     "This node has no plain port for clients without cluster support: murmur.ports.single is"
-                    + " not set, and the default port is in use ({})",
+                            + " not set, and the default port is in use ({})",
                     bindFailure.getMessage());
             return null;
         }
@@ -283,8 +283,8 @@ public final class RedisServer {
     }
 
     /// Stops the server. It stops accepting connections and commands, waits up to `drainMillis` for the replies to
-    /// the commands already received, and then closes all connections. A client that got no reply cannot know whether
-    /// its command was executed.
+    /// the commands already received, and then closes all connections. A client that got no reply cannot know
+    /// whether its command was executed.
     public void stop(long drainMillis) {
         listener.close().awaitUninterruptibly();
         if (single != null) {

@@ -125,8 +125,8 @@ public record RedisServerSettings(
     /// @param unansweredMax the number of commands without a reply at which the connection stops reading
     /// @param operationsInFlightMax the maximum number of operations in flight
     /// @param bytesSoft the memory of requests and replies at which the connection stops reading
-    /// @param bytesHard the maximum memory for the results of one command. It also limits all requests and replies of
-    ///     the connection, unless `totalBytesMax` has capacity for more. Reads beyond the limit fail
+    /// @param bytesHard the maximum memory for the results of one command. It also limits all requests and replies
+    ///     of the connection, unless `totalBytesMax` has capacity for more. Reads beyond the limit fail
     /// @param outputLowBytes the size of unsent replies at which a paused connection resumes
     /// @param outputHighBytes the size of unsent replies at which the connection pauses
     public record Pipeline(

@@ -7,7 +7,7 @@ import io.murmur.resp.Reply;
 public interface ShardClients {
     /// The reply to a write that was not sent because too few replicas have disk space.
     Reply DISK_FULL =
-    new Reply.Failure("DISKFULL", "too few replicas of the key have disk space for a write; not executed");
+            new Reply.Failure("DISKFULL", "too few replicas of the key have disk space for a write; not executed");
 
     void answered(long id, Reply reply, Served served);
 

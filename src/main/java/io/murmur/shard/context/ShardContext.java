@@ -2,8 +2,8 @@ package io.murmur.shard.context;
 
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.engine.Engine;
-import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.NodeId;
 import java.util.List;
 

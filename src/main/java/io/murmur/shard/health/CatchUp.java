@@ -1,10 +1,10 @@
 package io.murmur.shard.health;
 
-import io.murmur.shard.hosting.GroupHost;
-import io.murmur.shard.hosting.Peers;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.hosting.GroupHost;
+import io.murmur.shard.hosting.Peers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.murmur.shard.health;
 
-import io.murmur.shard.hosting.Audits;
-import io.murmur.shard.hosting.Peers;
-import io.murmur.shard.hosting.ShardFiles;
-import io.murmur.shard.hosting.ShardThread;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.dialogue.Quorums;
+import io.murmur.shard.hosting.Audits;
+import io.murmur.shard.hosting.Peers;
+import io.murmur.shard.hosting.ShardFiles;
+import io.murmur.shard.hosting.ShardThread;
 import io.murmur.storage.rows.RowFiles;
 import java.util.Collection;
 import java.util.List;
@@ -105,13 +105,15 @@ public final class DamageRepair {
         if (!files.hasSpaceForCopy()) {
             return "the disk has no space for a second copy of the rows. Free disk space";
         }
-        boolean hasMajorities = hosted().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
+        boolean hasMajorities =
+                hosted().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
         return hasMajorities ? null : "too few other replicas are available. Start or reconnect their nodes";
     }
 
     private void compare(boolean comparesRows, Runnable then) {
         CompletableFuture<List<ComparedReplicas>> done = new CompletableFuture<>();
-        auditor.accept(audits -> audits.compare(List.copyOf(hosted().keySet()), comparesRows, 0, Integer.MAX_VALUE, done));
+        auditor.accept(
+                audits -> audits.compare(List.copyOf(hosted().keySet()), comparesRows, 0, Integer.MAX_VALUE, done));
         var _ = done.whenComplete((found, refused) -> thread.runLater(() -> {
             if (refused == null && found.stream().allMatch(this::isIntactElsewhere)) {
                 then.run();

@@ -1,14 +1,14 @@
 package io.murmur.shard.health;
 
-import io.murmur.shard.context.ShardLoop;
-import io.murmur.shard.hosting.Peers;
-import io.murmur.shard.hosting.ShardFiles;
-import io.murmur.shard.peers.DiskStates;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
+import io.murmur.shard.context.ShardLoop;
+import io.murmur.shard.hosting.Peers;
+import io.murmur.shard.hosting.ShardFiles;
+import io.murmur.shard.peers.DiskStates;
 import io.murmur.storage.FreeSpace;
 import io.murmur.storage.failure.ProblemLogLimiter;
 import io.murmur.storage.rows.RowFiles;
@@ -113,8 +113,7 @@ public final class DiskWatch {
 
     /// Returns the reason why the replicas have not been able to write since the node started, or null once they have
     /// been able to. May be called from any thread.
-    public @Nullable
-    String startObstacle() {
+    public @Nullable String startObstacle() {
         return startObstacle;
     }
 
@@ -131,7 +130,9 @@ public final class DiskWatch {
                 LOG.warn(
                         "The replicas of {} namespaces are paused until the disk has free space: {}",
                         files.protocolNames(),
-                        logShortage == null ? "less than a quarter of murmur.storage.reserve is left" : logShortage.getMessage());
+                        logShortage == null
+                                ? "less than a quarter of murmur.storage.reserve is left"
+                                : logShortage.getMessage());
             case ENDED -> LOG.info("The replicas of {} namespaces have disk space again", files.protocolNames());
         }
         return isFull

@@ -46,8 +46,7 @@ public final class Arrivals {
     /// Removes and returns the next message, or returns null if no message can be handled now.
     ///
     /// @param acceptsCommands false if the batch has no time left for commands, which are then deferred
-    public @Nullable
-    Addressed poll(boolean acceptsCommands) {
+    public @Nullable Addressed poll(boolean acceptsCommands) {
         for (Addressed next = arrived.poll(); next != null; next = arrived.poll()) {
             if (!next.isCommand() || (acceptsCommands && deferred.isEmpty())) {
                 return next;

@@ -1,7 +1,5 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.rows.DetachedPage;
-import io.murmur.shard.rows.RecentRows;
 import io.murmur.consensus.group.message.GroupMessage.AskDigests;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
 import io.murmur.consensus.group.message.GroupMessage.Condition;
@@ -10,6 +8,8 @@ import io.murmur.consensus.group.message.GroupMessage.Held;
 import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
 import io.murmur.consensus.group.snapshot.RowSummaries;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.rows.DetachedPage;
+import io.murmur.shard.rows.RecentRows;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -68,7 +68,8 @@ final class AuditedReplica {
             Held held;
             try {
                 held = standing.condition() == Condition.WHOLE
-                        ? RowSummaries.held(request, standing, rows, host.group().contents(rows))
+                        ? RowSummaries.held(
+                                request, standing, rows, host.group().contents(rows))
                         : new Held(request.requestId(), standing, List.of());
             } catch (UncheckedIOException damaged) {
                 held = new Held(request.requestId(), unreadable(standing), List.of());

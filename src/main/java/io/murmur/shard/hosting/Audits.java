@@ -156,8 +156,8 @@ public final class Audits implements Ticking {
     ///
     /// @param comparesRows true to compare the rows, false to compare only the positions in the log
     /// @param ticket 0, or a random number that makes the comparison resumable. A comparison with a ticket keeps
-    ///     running after its time limit. Another call with the same arguments then reports everything found since the
-    ///     first call
+    ///     running after its time limit. Another call with the same arguments then reports everything found since
+    ///     the first call
     public void compare(
             List<GroupId> groups, boolean comparesRows, long ticket, CompletableFuture<List<ComparedReplicas>> done) {
         compare(groups, comparesRows, ticket, MILLIS_MAX, done);

@@ -1,20 +1,20 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardClients;
-import io.murmur.shard.context.ShardContext;
-import io.murmur.shard.context.ShardView;
 import io.murmur.consensus.group.caller.CallerStep;
 import io.murmur.consensus.group.caller.Departure;
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Requester;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
+import io.murmur.shard.context.ShardClients;
+import io.murmur.shard.context.ShardContext;
+import io.murmur.shard.context.ShardView;
 import java.util.List;
 
 /// The sending side of one group on this node. It passes the commands of this node's clients to the group's

@@ -194,8 +194,8 @@ final class Checkpointer {
 
     /// Returns the first log record that any group still needs once the checkpoint at record `last` is on disk.
     ///
-    /// A group without a leader or a majority cannot commit its last entries. Those entries would keep the shared log
-    /// from being released for all groups, so this method has them written again at the end of the log.
+    /// A group without a leader or a majority cannot commit its last entries. Those entries would keep the shared
+    /// log from being released for all groups, so this method has them written again at the end of the log.
     private long firstNeeded(long last) {
         long needed = last + 1;
         long stale = Math.min(flushedRecord + 1, log.firstOfSegment());

@@ -1,9 +1,5 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardContext;
-import io.murmur.shard.context.ShardSettings;
-import io.murmur.shard.context.ShardView;
-import io.murmur.shard.rows.RecentRows;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
@@ -14,6 +10,10 @@ import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Budget;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.context.ShardContext;
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.context.ShardView;
+import io.murmur.shard.rows.RecentRows;
 import io.murmur.storage.rows.StoredRows;
 import java.util.HashSet;
 import java.util.Set;

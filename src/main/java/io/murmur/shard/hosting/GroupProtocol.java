@@ -1,15 +1,15 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardSettings;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.GroupCaller;
-import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.caller.Requester;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.context.ShardSettings;
 import io.murmur.storage.rows.StoredRows;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.murmur.shard.hosting;
 
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.state.Caller;
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.GroupReplica;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Requester;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -213,8 +213,7 @@ public final class GroupTable {
     // Messages and time.
 
     /// Returns the caller for a group, or null if the group no longer exists.
-    public @Nullable
-    CalledGroup called(GroupId group) {
+    public @Nullable CalledGroup called(GroupId group) {
         return called.get(group);
     }
 

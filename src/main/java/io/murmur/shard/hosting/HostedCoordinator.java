@@ -1,19 +1,19 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardClients;
-import io.murmur.shard.context.ShardSettings;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.commit.Coordinator;
 import io.murmur.consensus.commit.CoordinatorHost;
-import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.caller.GroupRequest;
-import io.murmur.consensus.group.leader.GroupSettings;
-import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
+import io.murmur.shard.context.ShardClients;
+import io.murmur.shard.context.ShardSettings;
 import java.util.ArrayDeque;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -39,13 +39,20 @@ public final class HostedCoordinator implements CoordinatorHost, ShardClients, T
     private final ArrayDeque<Runnable> replies = new ArrayDeque<>();
 
     HostedCoordinator(
-            ShardDependencies dependencies, GroupHost.Shared shared, GroupTable groups, Caller caller, CommitCounts counts) {
+            ShardDependencies dependencies,
+            GroupHost.Shared shared,
+            GroupTable groups,
+            Caller caller,
+            CommitCounts counts) {
         this.dependencies = dependencies;
         this.shared = shared;
         this.groups = groups;
         ShardSettings settings = shared.files().settings();
         var limits = new GroupSettings(
-                settings.changeBytesMax(), settings.runMillisMax(), CommandEnvironment.STANDALONE, settings.safeguards());
+                settings.changeBytesMax(),
+                settings.runMillisMax(),
+                CommandEnvironment.STANDALONE,
+                settings.safeguards());
         this.coordinator = new Coordinator(
                 caller,
                 shared.files().decisions(),

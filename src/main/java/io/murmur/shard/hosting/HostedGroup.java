@@ -2,8 +2,8 @@ package io.murmur.shard.hosting;
 
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.snapshot.RowSummaries;
 import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.snapshot.RowSummaries;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;

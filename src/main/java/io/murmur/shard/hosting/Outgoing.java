@@ -1,6 +1,5 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardLinks;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.GroupFormat;
@@ -8,6 +7,7 @@ import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.context.ShardLinks;
 import java.util.Map;
 import java.util.TreeMap;
 

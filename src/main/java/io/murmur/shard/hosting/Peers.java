@@ -1,14 +1,14 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardView;
-import io.murmur.shard.peers.BusyNodes;
-import io.murmur.shard.peers.Detours;
-import io.murmur.shard.peers.DiskStates;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.dialogue.Quorums;
+import io.murmur.shard.context.ShardView;
+import io.murmur.shard.peers.BusyNodes;
+import io.murmur.shard.peers.Detours;
+import io.murmur.shard.peers.DiskStates;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardSettings;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
@@ -8,6 +7,7 @@ import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.context.ShardSettings;
 import io.murmur.storage.rows.StoredRows;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardClients;
 import io.murmur.consensus.commit.Coordinator;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.resp.Reply;
+import io.murmur.shard.context.ShardClients;
 
 /// Passes each reply of a group to the sender of the request. The sender is a client of this node, unless the request
 /// is a step of a transaction across groups. Used only on the shard's thread.

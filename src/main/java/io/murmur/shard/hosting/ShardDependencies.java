@@ -1,14 +1,14 @@
 package io.murmur.shard.hosting;
 
+import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.machine.NodeId;
 import io.murmur.shard.context.NodeDisk;
 import io.murmur.shard.context.ShardClients;
 import io.murmur.shard.context.ShardContext;
 import io.murmur.shard.context.ShardLinks;
 import io.murmur.shard.context.ShardLoop;
 import io.murmur.shard.context.ShardView;
-import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;

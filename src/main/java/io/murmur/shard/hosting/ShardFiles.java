@@ -1,15 +1,15 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.NodeDisk;
-import io.murmur.shard.context.ShardDisk;
-import io.murmur.shard.context.ShardSettings;
-import io.murmur.shard.rows.RowCache;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.commit.Decisions;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.log.Log;
 import io.murmur.log.LogSettings;
 import io.murmur.machine.Invariant;
+import io.murmur.shard.context.NodeDisk;
+import io.murmur.shard.context.ShardDisk;
+import io.murmur.shard.context.ShardSettings;
+import io.murmur.shard.rows.RowCache;
 import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.StoredRows;
@@ -100,17 +100,18 @@ public final class ShardFiles {
 
     private StoredShard open(ShardSettings shardSettings, SortedMap<GroupId, Replicas> groups, NodeDisk nodeDisk)
             throws IOException {
-        return new StoredShard(disk, shardSettings, protocols, dependencies.self(), groups, nodeDisk, new Log.Listener() {
-            @Override
-            public void synced(long number) {
-                noteSynced(number);
-            }
+        return new StoredShard(
+                disk, shardSettings, protocols, dependencies.self(), groups, nodeDisk, new Log.Listener() {
+                    @Override
+                    public void synced(long number) {
+                        noteSynced(number);
+                    }
 
-            @Override
-            public void failed(IOException cause) {
-                thread.fail("the log cannot be written: " + cause.getMessage());
-            }
-        });
+                    @Override
+                    public void failed(IOException cause) {
+                        thread.fail("the log cannot be written: " + cause.getMessage());
+                    }
+                });
     }
 
     private void use(StoredShard found) {
@@ -210,7 +211,8 @@ public final class ShardFiles {
     /// Returns whether the disk has space for a second copy of the rows and for a new log.
     public boolean hasSpaceForCopy() {
         LogSettings logSettings = settings.log();
-        return room() == FreeSpace.ENOUGH && logSettings.hasRoomFor().test(stored.fileBytes() + 2 * logSettings.segmentBytes());
+        return room() == FreeSpace.ENOUGH
+                && logSettings.hasRoomFor().test(stored.fileBytes() + 2 * logSettings.segmentBytes());
     }
 
     // Writing.

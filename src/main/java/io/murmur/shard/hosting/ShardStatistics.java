@@ -119,8 +119,8 @@ public final class ShardStatistics {
             countedWrites = stored.writes();
             TreeMap<GroupId, Long> counts = new TreeMap<>();
             for (GroupId id : ids) {
-                Long count = stored.whileOpen(() -> stored.count(
-                        id, Math.max(ROWS_MIN, ROWS_MAX / ids.size()), BYTES_MAX / ids.size()));
+                Long count = stored.whileOpen(
+                        () -> stored.count(id, Math.max(ROWS_MIN, ROWS_MAX / ids.size()), BYTES_MAX / ids.size()));
                 counts.put(id, count == null ? 0 : count);
             }
             keys = counts;

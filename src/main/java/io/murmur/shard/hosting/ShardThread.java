@@ -1,7 +1,7 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.ShardLoop;
 import io.murmur.machine.Now;
+import io.murmur.shard.context.ShardLoop;
 
 /// Runs tasks on the shard's thread. It reads the clock before each task, and opens a batch after it. It also reports
 /// failures, and runs no more tasks after a fatal one.

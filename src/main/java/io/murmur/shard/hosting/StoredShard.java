@@ -1,8 +1,5 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.context.NodeDisk;
-import io.murmur.shard.context.ShardDisk;
-import io.murmur.shard.context.ShardSettings;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
@@ -11,6 +8,9 @@ import io.murmur.consensus.commit.Decisions;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.context.NodeDisk;
+import io.murmur.shard.context.ShardDisk;
+import io.murmur.shard.context.ShardSettings;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,7 +69,9 @@ final class StoredShard {
                 if (replicas.has(self) == (checkpoint == null)) {
                     reset.put(
                             group,
-                            replicas.has(self) ? protocols.blank(group, self, replicas, !nodeDisk.hasLostData()) : null);
+                            replicas.has(self)
+                                    ? protocols.blank(group, self, replicas, !nodeDisk.hasLostData())
+                                    : null);
                 } else if (checkpoint != null) {
                     groups.put(group, protocols.of(group).restore(new BytesReader(checkpoint), settings));
                     firstRecords.put(group, rows.firstRecord(group));

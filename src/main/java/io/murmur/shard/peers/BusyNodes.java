@@ -1,8 +1,8 @@
 package io.murmur.shard.peers;
 
-import io.murmur.shard.context.ShardLinks;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.shard.context.ShardLinks;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.murmur.shard.peers;
 
-import io.murmur.shard.context.ShardLinks;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.shard.context.ShardLinks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

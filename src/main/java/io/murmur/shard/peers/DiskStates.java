@@ -1,9 +1,9 @@
 package io.murmur.shard.peers;
 
-import io.murmur.shard.context.ShardLinks;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.dialogue.Quorums;
+import io.murmur.shard.context.ShardLinks;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.murmur.shard.raft;
 
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.state.Checkpoint;
+import io.murmur.consensus.group.GroupReplica;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.GroupReplica;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.Membership;
 import io.murmur.consensus.raft.RaftFormat;
@@ -18,9 +18,9 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.shard.context.ShardView;
 import io.murmur.shard.hosting.GroupHost;
 import io.murmur.shard.hosting.HostedGroup;
-import io.murmur.shard.context.ShardView;
 import io.murmur.storage.rows.StoredRows;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,8 +90,9 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     private void stopIfRolledBack() {
         if (replica.log().hasLostEntries()) {
-            host.stopRolledBack("the leader of Raft group " + id() + " remembers that this node has acknowledged entries that its data directory lacks:"
- + " it was rolled back");
+            host.stopRolledBack("the leader of Raft group " + id()
+                    + " remembers that this node has acknowledged entries that its data directory lacks:"
+                    + " it was rolled back");
         }
     }
 
@@ -127,8 +128,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     /// Asks the other replicas who the leader is. If there is no leader, the preferred replica starts an election
-    /// first, and the other replicas do so a moment later. A replica that cannot win, because it lacks entries or has
-    /// lost data, then asks the others to start an election.
+    /// first, and the other replicas do so a moment later. A replica that cannot win, because it lacks entries or
+    /// has lost data, then asks the others to start an election.
     @Override
     public int catchUp(Replicas replicas, long ticks, int stalled) {
         NodeId leader = replica.log().leader();

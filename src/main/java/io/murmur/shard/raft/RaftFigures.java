@@ -48,7 +48,8 @@ public record RaftFigures(int groups, int withoutMajority, Local local, Map<Stri
     /// The event counters of the replicas on this node.
     ///
     /// @param elections the number of elections that the replicas started, not counting pre-votes
-    /// @param won the number of elections that the replicas won, by reason. A reason that never occurred has no entry
+    /// @param won the number of elections that the replicas won, by reason. A reason that never occurred has no
+    ///     entry
     /// @param snapshots the number of snapshots that the replicas installed
     /// @param snapshotBytes the size of the rows that the replicas received in snapshots
     public record Counts(long elections, Map<ElectionReason, Long> won, long snapshots, long snapshotBytes) {}

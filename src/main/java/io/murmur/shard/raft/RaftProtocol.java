@@ -2,15 +2,15 @@ package io.murmur.shard.raft;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.machine.Message;
-import io.murmur.shard.hosting.GroupProtocol;
-import io.murmur.shard.hosting.HostedGroup;
 import io.murmur.shard.context.ShardSettings;
 import io.murmur.shard.context.ShardView;
+import io.murmur.shard.hosting.GroupProtocol;
+import io.murmur.shard.hosting.HostedGroup;
 import io.murmur.shard.hosting.StoredGroup;
 import io.murmur.storage.rows.StoredRows;
 import java.util.List;

@@ -150,8 +150,8 @@ final class ReplicaObserver {
 
     /// Returns the metrics of this replica.
     ///
-    /// @param canLead whether the replica takes part and reaches a majority. This must be checked separately, because
-    ///     a leader that is cut off does not step down
+    /// @param canLead whether the replica takes part and reaches a majority. This must be checked separately,
+    ///     because a leader that is cut off does not step down
     RaftFigures.Local figures(boolean canLead, long nowNanos) {
         return new RaftFigures.Local(
                 1,

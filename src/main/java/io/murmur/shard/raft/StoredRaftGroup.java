@@ -3,17 +3,17 @@ package io.murmur.shard.raft;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.Replicas;
-import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.group.GroupReplica;
 import io.murmur.consensus.group.leader.GroupSettings;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.machine.Safeguards;
+import io.murmur.shard.context.ShardSettings;
 import io.murmur.shard.hosting.GroupHost;
 import io.murmur.shard.hosting.HostedGroup;
-import io.murmur.shard.context.ShardSettings;
 import io.murmur.shard.hosting.StoredGroup;
 import java.util.function.Consumer;
 
@@ -59,7 +59,8 @@ final class StoredRaftGroup implements StoredGroup {
                 settings.runMillisMax(),
                 host.surroundings(),
                 settings.raft().safeguards());
-        GroupReplica replica = new GroupReplica(raft, host.engine(), host.rows(), checkpoint, groupSettings, host.random());
+        GroupReplica replica =
+                new GroupReplica(raft, host.engine(), host.rows(), checkpoint, groupSettings, host.random());
         return new HostedRaftGroup(host, replica, locations, new ReplicaObserver(host.id(), raft, observer));
     }
 }

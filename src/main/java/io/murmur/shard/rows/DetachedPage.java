@@ -59,8 +59,7 @@ public final class DetachedPage {
     public record Content(List<KeyedRow> rows, @Nullable Key upTo) {}
 
     /// Reads the page, or returns null if the row store is closed. May be called from any thread.
-    public @Nullable
-    Content read() {
+    public @Nullable Content read() {
         List<KeyedRow> page = stored.whileOpen(() -> stored.after(group, new WantedRows(after, limit)));
         if (page == null) {
             return null;

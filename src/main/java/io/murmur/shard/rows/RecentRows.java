@@ -1,7 +1,7 @@
 package io.murmur.shard.rows;
 
-import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
@@ -167,7 +167,8 @@ public final class RecentRows implements Rows {
 
     /// Releases the loaded rows after all commands that waited for them have run again.
     ///
-    /// @param keepsPages whether a command is waiting for a further page, and will then need the earlier pages again
+    /// @param keepsPages whether a command is waiting for a further page, and will then need the earlier pages
+    ///     again
     public void forgetLoaded(boolean keepsPages) {
         loadedKeys.clear();
         if (!keepsPages || loadedPages.size() > LOADED_PAGES_MAX) {

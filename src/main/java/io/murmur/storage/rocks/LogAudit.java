@@ -55,8 +55,8 @@ public final class LogAudit {
 
     /// Returns the synced writes that recovery of the database in `directory` would drop, or null if there are none.
     ///
-    /// Opens RocksDB only if the log looks damaged. It is opened read-only, because a real recovery would destroy the
-    /// evidence.
+    /// Opens RocksDB only if the log looks damaged. It is opened read-only, because a real recovery would destroy
+    /// the evidence.
     public static @Nullable Hole holeIn(Path directory, StorageSettings settings) throws IOException {
         Findings findings = of(directory);
         if (!findings.suspicious()) {
@@ -80,7 +80,9 @@ public final class LogAudit {
         }
         // ISO 8859-1 can decode any bytes, including damaged ones.
         String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
-        if (!name.matches("MANIFEST-\\d+") || !Files.exists(directory.resolve(name)) || isDamaged(directory.resolve(name))) {
+        if (!name.matches("MANIFEST-\\d+")
+                || !Files.exists(directory.resolve(name))
+                || isDamaged(directory.resolve(name))) {
             throw new StorageFailure("its list of files, the manifest, is damaged");
         }
     }

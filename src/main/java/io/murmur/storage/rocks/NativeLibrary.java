@@ -21,8 +21,8 @@ public final class NativeLibrary {
 
     /// Loads the library, unless it is already loaded.
     ///
-    /// @param fallback the directory to unpack it into if the temporary directory is full, read-only or mounted with
-    ///     `noexec`
+    /// @param fallback the directory to unpack it into if the temporary directory is full, read-only or mounted
+    ///     with `noexec`
     /// @throws IOException if neither directory works
     public static void load(Path fallback) throws IOException {
         synchronized (LOADED) {

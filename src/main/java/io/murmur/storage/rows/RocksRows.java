@@ -2,8 +2,8 @@ package io.murmur.storage.rows;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
@@ -134,7 +134,8 @@ public final class RocksRows implements StoredRows {
                         .setFilterPolicy(own(new BloomFilter(FILTER_BITS)))));
         try {
             rocks = own(RocksDB.open(options, directory.toString()));
-            usedDatabases = RowMigration.run(rocks, Files.getFileStore(directory).getUsableSpace());
+            usedDatabases =
+                    RowMigration.run(rocks, Files.getFileStore(directory).getUsableSpace());
             paged = new PagedKeys(rocks);
         } catch (RocksDBException | IOException | UncheckedIOException failed) {
             owned.reversed().forEach(AbstractImmutableNativeReference::close);
@@ -189,8 +190,8 @@ public final class RocksRows implements StoredRows {
     }
 
     /// Returns the rows in approximate key order, in which RocksDB inserts them faster. Sorting numbers is much
-    /// cheaper than comparing keys, so each row is sorted as a number made of the first bits of its hash and its list
-    /// index.
+    /// cheaper than comparing keys, so each row is sorted as a number made of the first bits of its hash and its
+    /// list index.
     private static List<Map.Entry<Key, @Nullable Row>> roughlySorted(Map<Key, @Nullable Row> rows) {
         List<Map.Entry<Key, @Nullable Row>> entries = new ArrayList<>(rows.size());
         long[] order = new long[rows.size()];

@@ -61,7 +61,9 @@ final class RowMigration {
         try (RocksIterator entries = rocks.newIterator()) {
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                 byte[] storageKey = entries.key();
-                bytes += RowKeys.isRow(storageKey) && isMisplaced(storageKey) ? 2L * storageKey.length + entries.value().length : 0;
+                bytes += RowKeys.isRow(storageKey) && isMisplaced(storageKey)
+                        ? 2L * storageKey.length + entries.value().length
+                        : 0;
             }
             entries.status();
         }
@@ -69,7 +71,8 @@ final class RowMigration {
     }
 
     private static boolean isMisplaced(byte[] storageKey) {
-        return RowKeys.kindIn(storageKey) != RowKeys.kindOf(RowKeys.keyIn(storageKey).database());
+        return RowKeys.kindIn(storageKey)
+                != RowKeys.kindOf(RowKeys.keyIn(storageKey).database());
     }
 
     private static void moveIncarnation(RocksDB rocks, WriteOptions synced) throws RocksDBException {

@@ -53,7 +53,8 @@ public final class RowScrub {
     public synchronized long readPage(StoredRows stored) {
         if (current == null && remainingTables.isEmpty()) {
             remainingTables.addAll(stored.tables());
-            entries = remainingTables.stream().mapToLong(RowFiles.Table::entries).sum();
+            entries =
+                    remainingTables.stream().mapToLong(RowFiles.Table::entries).sum();
             millisLeft = settings.everyMillis();
         }
         try {

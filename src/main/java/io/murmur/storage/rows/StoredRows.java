@@ -1,8 +1,8 @@
 package io.murmur.storage.rows;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;

@@ -48,7 +48,7 @@ public final class NodeHosts {
         List<String> names = namesIn(certificate);
         if (names.isEmpty()) {
             return "names no host, so it is not a node certificate: issue one with the node's host in"
- + " murmur.cluster.nodes as subjectAltName";
+                    + " murmur.cluster.nodes as subjectAltName";
         }
         String host = dialedHost == null ? null : canonical(dialedHost);
         if (host != null && hosts.contains(host)) {

@@ -108,7 +108,7 @@ public final class NodeTls {
                     Reason.HANDSHAKE,
                     "A connection " + connection
                             + " has failed: both nodes need murmur.tls.nodes, and a certificate that chains to"
- + " murmur.tls.authorities of the other. The other node's log may say more. Cause: "
+                            + " murmur.tls.authorities of the other. The other node's log may say more. Cause: "
                             + cause.getMessage());
         }
     }

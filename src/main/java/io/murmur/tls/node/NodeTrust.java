@@ -33,7 +33,8 @@ final class NodeTrust extends X509ExtendedTrustManager {
         void run() throws CertificateException;
     }
 
-    private void check(X509Certificate[] chain, @Nullable String dialedHost, Check signature) throws CertificateException {
+    private void check(X509Certificate[] chain, @Nullable String dialedHost, Check signature)
+            throws CertificateException {
         String rejectionReason = rejectionReason(chain[0], dialedHost, signature);
         if (rejectionReason == null) {
             return;
@@ -48,7 +49,8 @@ final class NodeTrust extends X509ExtendedTrustManager {
         }
     }
 
-    private @Nullable String rejectionReason(X509Certificate certificate, @Nullable String dialedHost, Check signature) {
+    private @Nullable String rejectionReason(
+            X509Certificate certificate, @Nullable String dialedHost, Check signature) {
         try {
             certificate.checkValidity();
             signature.run();
@@ -58,7 +60,7 @@ final class NodeTrust extends X509ExtendedTrustManager {
             return "is not valid before " + certificate.getNotBefore().toInstant() + ": compare the clocks";
         } catch (CertificateException foreign) {
             return "does not chain to murmur.tls.authorities of this node: issue one that does, for"
- + " servers and clients ("
+                    + " servers and clients ("
                     + foreign.getMessage() + ")";
         }
         String rejectionReason = hosts.rejectionReason(certificate, dialedHost);

@@ -15,8 +15,8 @@ import io.murmur.cluster.bootstrap.message.BootstrapMessage.Answer;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage.Request;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
-import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.features.LevelAnnouncement;
+import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.gossip.message.GossipMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
@@ -158,7 +158,8 @@ public enum MessageKind {
     SIGHTING(71, ANYONE, ObservedAddress.class, ObservedAddress::writeTo, ObservedAddress::readFrom),
     LINK_AT(72, ANYONE, LinkAt.class, LinkAt::writeTo, LinkAt::readFrom),
     EPOCH(73, ANYONE, EpochFrame.class, EpochFrame::writeTo, EpochFrame::readFrom),
-    PLAIN_PORT(74, ANYONE, PlainPortAnnouncement.class, PlainPortAnnouncement::writeTo, PlainPortAnnouncement::readFrom),
+    PLAIN_PORT(
+            74, ANYONE, PlainPortAnnouncement.class, PlainPortAnnouncement::writeTo, PlainPortAnnouncement::readFrom),
     LEVEL_SUPPORTED(75, ANYONE, LevelSupported.class, LevelSupported::writeTo, LevelSupported::readFrom);
 
     private static final int TAG_MAX = 255;

@@ -73,8 +73,7 @@ final class MutationField {
         VersionVector context = has(flags, HAS_CONTEXT) ? VersionVector.readFrom(in) : null;
         Mutation mutation = mutation(flags, value, in);
         if (has(flags, HAS_AMOUNT) && (value != null || (has(flags, HAS_END) && has(flags, HAS_BEFORE)))) {
-            throw new MalformedBytes(
-                    "an increment or a change of another data type has contradictory flags");
+            throw new MalformedBytes("an increment or a change of another data type has contradictory flags");
         }
         Totals totals = has(flags, HAS_TOTALS) ? Totals.readFrom(in) : Totals.EMPTY;
         return new Read(mutation, context == null ? null : CausalPast.validated(context, totals));

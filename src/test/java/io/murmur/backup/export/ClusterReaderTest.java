@@ -5,17 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -155,7 +155,8 @@ final class ClusterReaderTest {
     }
 
     private static ClusterReader readerOf(TargetCluster cluster) throws CommandFailed, InterruptedException {
-        return new ClusterReader(cluster, new ReadThrottle(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
+        return new ClusterReader(
+                cluster, new ReadThrottle(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
     }
 
     /// Exports the keys to a file, and returns how many times the file was rewound.

@@ -3,14 +3,14 @@ package io.murmur.backup.load;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
-import io.murmur.tool.Address;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.Pause;
-import io.murmur.tool.redis.RedisLogin;
 import io.murmur.load.target.Ports;
 import io.murmur.machine.Key;
 import io.murmur.node.MurmurNode;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.RedisLogin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

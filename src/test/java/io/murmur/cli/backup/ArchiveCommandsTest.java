@@ -1,16 +1,16 @@
 package io.murmur.cli.backup;
 
-import io.murmur.backup.archive.Archive;
-import io.murmur.backup.archive.ArchiveOpener;
-import io.murmur.backup.archive.Backups;
-import io.murmur.backup.archive.Manifest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ArchiveOpener;
+import io.murmur.backup.archive.Backups;
+import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.store.DirectoryStore;
-import io.murmur.tool.CommandFailed;
 import io.murmur.cli.command.ErrorMessages;
+import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

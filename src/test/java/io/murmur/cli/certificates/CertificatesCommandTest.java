@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.tool.ExitCode;
 import io.murmur.tls.OpenSsl;
 import io.murmur.tls.OwnKey;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -157,7 +157,9 @@ final class CertificatesCommandTest {
     @Test
     void renewRequiresPreviouslyGeneratedDirectory() {
         assertEquals(ExitCode.FAILURE, run("--renew"));
-        assertTrue(err.toString().contains("set --folder to the directory in which this command created the certificates"), err::toString);
+        assertTrue(
+                err.toString().contains("set --folder to the directory in which this command created the certificates"),
+                err::toString);
         assertEquals(ExitCode.USAGE, run("--renew", "n0=10.0.0.1"));
     }
 

@@ -1,10 +1,5 @@
 package io.murmur.cli.command;
 
-import io.murmur.tool.Address;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
-import io.murmur.tool.NodeClient;
-import io.murmur.tool.NodeHttp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +13,11 @@ import io.murmur.cli.status.StatusCommand;
 import io.murmur.cli.verify.VerifyCommand;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.ServerFixture;
+import io.murmur.tool.Address;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeClient;
+import io.murmur.tool.NodeHttp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

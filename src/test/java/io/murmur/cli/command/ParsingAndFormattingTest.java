@@ -1,12 +1,12 @@
 package io.murmur.cli.command;
 
-import io.murmur.tool.Address;
-import io.murmur.tool.NodeHttp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.http.status.Texts;
+import io.murmur.tool.Address;
+import io.murmur.tool.NodeHttp;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -79,8 +79,11 @@ final class ServicePermissionsTest {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r--r--"));
         assertTrue(Account.exists("nobody"));
-        List<Permission> rights =
-                List.of(new Permission('x', folder), new Permission('r', open), new Permission('w', open), new Permission('r', closed));
+        List<Permission> rights = List.of(
+                new Permission('x', folder),
+                new Permission('r', open),
+                new Permission('w', open),
+                new Permission('r', closed));
         assertEquals(rights.subList(2, 4), Account.ofSystem("nobody").missing(rights));
     }
 }

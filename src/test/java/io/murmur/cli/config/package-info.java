@@ -1,3 +1,2 @@
 /// Tests of `murmur config`.
 package io.murmur.cli.config;
-

@@ -178,9 +178,8 @@ final class ExplainCommandTest {
                 List.of(),
                 new Sibling(DOT, 0, OPERATION, Value.of("rome"), null, new Element(KeyType.HASH, Value.of("city"))));
         assertEquals(0, run("user:1"));
-        assertTells(
-                "A read of a single value returns nothing: it is a hash of 1 field, because the"
- + " latest write determines the type.");
+        assertTells("A read of a single value returns nothing: it is a hash of 1 field, because the"
+                + " latest write determines the type.");
         assertTells("b/5: field city: \"rome\", 4 bytes -- visible");
         Value score = Value.ofOwned(new byte[] {0x3F, (byte) 0xF8, 0, 0, 0, 0, 0, 0});
         know(List.of(), new Sibling(DOT, 0, OPERATION, score, null, new Element(KeyType.SORTED_SET, Value.of("ann"))));

@@ -3,8 +3,8 @@ package io.murmur.cli.migrate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.command.ErrorMessages;
 import io.murmur.backup.load.TargetNode;
+import io.murmur.cli.command.ErrorMessages;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,13 +3,13 @@ package io.murmur.cli.restore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cli.backup.BackupCommand;
 import io.murmur.backup.export.Layout;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
-import io.murmur.tool.redis.Words;
+import io.murmur.cli.backup.BackupCommand;
 import io.murmur.resp.Reply;
+import io.murmur.tool.redis.Words;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

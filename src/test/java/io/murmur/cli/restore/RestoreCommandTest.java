@@ -1,22 +1,19 @@
 package io.murmur.cli.restore;
 
-import io.murmur.backup.restore.TokenRestore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.backup.archive.Archive;
-import io.murmur.cli.backup.ArchiveOptions;
 import io.murmur.backup.archive.BackupWriter;
 import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.Manifest;
-import io.murmur.tool.CommandFailed;
-import io.murmur.cli.command.ErrorMessages;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
-import io.murmur.tool.redis.Words;
+import io.murmur.backup.restore.TokenRestore;
+import io.murmur.cli.backup.ArchiveOptions;
+import io.murmur.cli.command.ErrorMessages;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpReader;
@@ -25,6 +22,9 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.redis.Words;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

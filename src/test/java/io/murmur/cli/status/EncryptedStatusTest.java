@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.tool.ExitCode;
 import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.verify.VerifyCommand;
 import io.murmur.server.http.FakeNodeView;
@@ -14,6 +13,7 @@ import io.murmur.tls.Certificates;
 import io.murmur.tls.ServerTls;
 import io.murmur.tls.TestCertificates;
 import io.murmur.tls.TlsMode;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

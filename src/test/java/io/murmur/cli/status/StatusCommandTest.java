@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.murmur.tool.Address;
-import io.murmur.tool.NodeHttp;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.ServerFixture;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.tool.Address;
+import io.murmur.tool.NodeHttp;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -164,7 +164,8 @@ final class StatusCommandTest {
             String address = "127.0.0.1:" + redis.getLocalPort();
             assertEquals(1, run(PATIENCE, "--address", address));
             assertTrue(
-                    output.startsWith("! " + address + " returned no status: it does not speak HTTP; " + Address.ADVICE),
+                    output.startsWith(
+                            "! " + address + " returned no status: it does not speak HTTP; " + Address.ADVICE),
                     output);
             server.join();
         }

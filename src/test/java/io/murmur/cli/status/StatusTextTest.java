@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.tool.Address;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.tool.Address;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +123,8 @@ final class StatusTextTest {
         b.databases(new NodeStatus.Databases(false, true, List.of(shop, nameless, shop, shop, shop)));
         String text = StatusText.text(picture(told(a), told(b), told(c)));
         assertTrue(
-                text.contains("! phpredis 6.0.2 at 10.0.0.17 selected numbered databases at a, which are not enabled"), text);
+                text.contains("! phpredis 6.0.2 at 10.0.0.17 selected numbered databases at a, which are not enabled"),
+                text);
         assertTrue(text.contains("a program at 10.0.0.18, phpredis 6.0.2 at 10.0.0.17 and 2 more selected"), text);
     }
 

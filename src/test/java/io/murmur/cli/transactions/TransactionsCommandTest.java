@@ -3,7 +3,6 @@ package io.murmur.cli.transactions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.tool.Address;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.machine.NodeId;
@@ -12,6 +11,7 @@ import io.murmur.server.http.FakeTransactions;
 import io.murmur.server.http.ServerFixture;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.TransactionsDocument;
+import io.murmur.tool.Address;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -111,7 +111,9 @@ final class VerifyCommandTest {
                 "a could not reach c from 2023-11-14T22:13:20Z to 2023-11-14T22:14:20Z and agreed with it 1.5 s"
                         + " later, 2 conflicts\n");
         assertEquals(
-                2, output.lines().filter(line -> line.contains("could not reach")).count(), output);
+                2,
+                output.lines().filter(line -> line.contains("could not reach")).count(),
+                output);
     }
 
     @Test

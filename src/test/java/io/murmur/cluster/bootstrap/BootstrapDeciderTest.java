@@ -156,8 +156,7 @@ class BootstrapDeciderTest {
         cluster.settle();
         assertInstanceOf(BootstrapPhase.Blank.class, cluster.phaseOf("a"));
         assertTrue(
-                cluster.reasonsOf("a").contains("Restore the data directory 00000000000000a1"),
-                cluster.reasonsOf("a"));
+                cluster.reasonsOf("a").contains("Restore the data directory 00000000000000a1"), cluster.reasonsOf("a"));
         assertTrue(cluster.reasonsOf("b").contains("now has the id 00000000000000a2"), cluster.reasonsOf("b"));
     }
 

@@ -293,8 +293,7 @@ final class OrdersTest {
     void refusesCommitPauseAndAbortWithoutDraftOrPlan() {
         assertRefused("there is nothing to commit", () -> cluster.order(Orders::commit));
         assertRefused("no plan is running", () -> cluster.order(Orders::abort));
-        assertRefused(
-                "no plan is running", () -> cluster.order((last, view) -> Orders.pause(last, view, true)));
+        assertRefused("no plan is running", () -> cluster.order((last, view) -> Orders.pause(last, view, true)));
     }
 
     @Test

@@ -1,5 +1,13 @@
 package io.murmur.consensus.group;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.BlockedCalls;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
@@ -14,20 +22,12 @@ import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.state.Checkpoint;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
-import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
-import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;

@@ -1,7 +1,5 @@
 package io.murmur.consensus.group;
 
-import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.state.Change;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupMessage.Watched;
+import io.murmur.consensus.group.state.Change;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Key;

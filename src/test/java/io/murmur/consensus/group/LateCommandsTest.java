@@ -1,10 +1,10 @@
 package io.murmur.consensus.group;
 
-import io.murmur.consensus.group.state.Caller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.consensus.group.message.GroupMessage.Submit;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;

@@ -1,9 +1,5 @@
 package io.murmur.consensus.group;
 
-import io.murmur.consensus.group.message.GroupFormat;
-import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.state.Caller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -11,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.message.GroupFormat;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;

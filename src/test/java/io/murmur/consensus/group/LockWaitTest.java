@@ -1,5 +1,9 @@
 package io.murmur.consensus.group;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.group.locks.KeyLocked;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
@@ -8,10 +12,6 @@ import io.murmur.consensus.group.message.TransactionHeader;
 import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.consensus.group.state.Caller;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-
-import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;

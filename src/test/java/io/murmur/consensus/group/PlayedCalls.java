@@ -1,5 +1,7 @@
 package io.murmur.consensus.group;
 
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
 import io.murmur.consensus.group.caller.GroupCaller;
@@ -7,11 +9,9 @@ import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupFormat;
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.state.Caller;
-import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;

@@ -1,14 +1,14 @@
 package io.murmur.consensus.group;
 
-import io.murmur.consensus.group.rows.Row;
-import io.murmur.consensus.group.snapshot.SnapshotReceiver;
-import io.murmur.consensus.group.snapshot.SnapshotSender;
-import io.murmur.consensus.group.state.ResultMemory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.message.GroupMessage.AskRows;
 import io.murmur.consensus.group.message.GroupMessage.Page;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.snapshot.SnapshotReceiver;
+import io.murmur.consensus.group.snapshot.SnapshotSender;
+import io.murmur.consensus.group.state.ResultMemory;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;

@@ -1,20 +1,20 @@
 package io.murmur.consensus.group;
 
+import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.message.GroupStep;
-import io.murmur.consensus.group.rows.WantedRows;
-import io.murmur.consensus.group.state.Caller;
-import io.murmur.consensus.group.state.Checkpoint;
-import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupMessage.Answered;
 import io.murmur.consensus.group.message.GroupMessage.AskRows;
 import io.murmur.consensus.group.message.GroupMessage.AttemptId;
 import io.murmur.consensus.group.message.GroupMessage.Page;
 import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupMessage.Watched;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.message.GroupStep;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
@@ -175,7 +175,8 @@ public final class TestGroup implements GroupStep {
         send(new AttemptId(new Caller(new NodeId(caller), 1), number, attempt), 1, isTransaction, watched, commands);
     }
 
-    private void send(AttemptId name, long floor, boolean isTransaction, List<Watched> watched, List<Request> commands) {
+    private void send(
+            AttemptId name, long floor, boolean isTransaction, List<Watched> watched, List<Request> commands) {
         boolean mayHaveRun = name.attempt() > 1;
         replica.submit(
                 new Submit(
@@ -210,8 +211,7 @@ public final class TestGroup implements GroupStep {
     }
 
     /// Returns the reply to a command, or null if there is none yet.
-    public @Nullable
-    Reply answer(long caller, long number) {
+    public @Nullable Reply answer(long caller, long number) {
         return answers.stream()
                 .filter(one -> one.attemptId().caller().node().bits() == caller
                         && one.attemptId().number() == number)
@@ -236,8 +236,7 @@ public final class TestGroup implements GroupStep {
     /// Submits an operation, and lets these replicas exchange all messages.
     ///
     /// @return the reply; null if there is none yet
-    public @Nullable
-    Reply ask(GroupOperation operation, List<TestGroup> all) {
+    public @Nullable Reply ask(GroupOperation operation, List<TestGroup> all) {
         AttemptId name = new AttemptId(new Caller(new NodeId(ASKER), 1), ++asked, 1);
         submit(new Submit(name, 1, 0, false, Client.in(0), null, operation));
         settle(all.toArray(TestGroup[]::new));

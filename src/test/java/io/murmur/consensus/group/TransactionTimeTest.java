@@ -1,5 +1,9 @@
 package io.murmur.consensus.group;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.message.Moment;
@@ -7,10 +11,6 @@ import io.murmur.consensus.group.message.TimedVote;
 import io.murmur.consensus.group.message.TransactionHeader;
 import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.message.TransactionStep;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
-import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;

@@ -1,12 +1,12 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
-import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;

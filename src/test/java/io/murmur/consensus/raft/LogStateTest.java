@@ -14,8 +14,7 @@ class LogStateTest {
 
     /// A replica that was suspended twice, with rows up to entry 45.
     private static LogState suspended(Safeguards safeguards) {
-        return LogState.afterCheckpoint(
-                new RaftRecord.Ballot(3, null), 45, 3, new Membership(false, 2, 0), safeguards);
+        return LogState.afterCheckpoint(new RaftRecord.Ballot(3, null), 45, 3, new Membership(false, 2, 0), safeguards);
     }
 
     private LogState state = suspended(Safeguards.ALL);

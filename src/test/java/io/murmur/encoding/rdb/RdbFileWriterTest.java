@@ -2,12 +2,12 @@ package io.murmur.encoding.rdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.tool.redis.RedisConnection;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.StreamContent.StreamId;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.tool.redis.Words;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

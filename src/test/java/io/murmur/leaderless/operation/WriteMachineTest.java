@@ -475,8 +475,8 @@ class WriteMachineTest {
     @Test
     void retryExecutesTwiceIfForgetfulReplicaCounts() {
         var put = new ClientOperation.Put(KEY, Mutation.set(Value.of("v")), null, OPERATION, AttemptCount.AGAIN, 0);
-        var counting =
-                new CoordinatorSettings(OperationHarness.LIMITS, Safeguards.without(Safeguard.RETRY_CHECK_NEEDS_HISTORY));
+        var counting = new CoordinatorSettings(
+                OperationHarness.LIMITS, Safeguards.without(Safeguard.RETRY_CHECK_NEEDS_HISTORY));
         stand.begin(new WriteMachine(stand.target(), OperationHarness.ticket(), put, new Level(2, 2), counting));
         stand.reply(A, recalled(Memory.FORGOTTEN, StoredObject.ABSENT));
         assertEquals(

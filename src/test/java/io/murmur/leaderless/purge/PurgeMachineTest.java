@@ -453,7 +453,8 @@ class PurgeMachineTest {
     @Test
     void asksFallbackNodesToo() {
         partitionMap = TestCluster.map(1, List.of(A, B, C), List.of(B, C, D));
-        machine = new PurgeMachine(cluster(), namespaces(true), PurgeSettings.DEFAULT, new DialogueTable(7).openPermanent());
+        machine = new PurgeMachine(
+                cluster(), namespaces(true), PurgeSettings.DEFAULT, new DialogueTable(7).openPermanent());
         misses(new ActorId(D, 1));
         assertEquals(8, sent(ReplicaRequest.VoidVote.class).size());
         List.of(A, B, C).forEach(this::votesForVoids);

@@ -210,8 +210,9 @@ public final class RandomHistory {
                 new Sibling(dot, random.nextInt(4), operation, null, null, new CountedElement(element, amount));
         StoredObject after = merge.change(
                 current.object(),
-                sibling ->
-                        sibling.isWrittenBy(actor) && sibling.amountInElement() != null && element.equals(sibling.element()),
+                sibling -> sibling.isWrittenBy(actor)
+                        && sibling.amountInElement() != null
+                        && element.equals(sibling.element()),
                 List.of(written));
         create(replica, new Reached(after, known));
     }

@@ -45,13 +45,17 @@ class TransferCheckTest {
         return List.of(
                 new Mutant("a window is too wide", STRICT.credit(4, 5)),
                 new Mutant("a sender has too many pieces in flight", STRICT.credit(3, 60)),
-                new Mutant("a sender holds too many bytes", STRICT.outgoing(new MemoryLimits(1 << 20, 1 << 20, 12, 12))),
+                new Mutant(
+                        "a sender holds too many bytes", STRICT.outgoing(new MemoryLimits(1 << 20, 1 << 20, 12, 12))),
                 new Mutant(
                         "a sender has too many transfers",
                         STRICT.remembering(80, 60).outgoing(new MemoryLimits(90_000, 90_000, 80, 80))),
                 new Mutant("a receiver allocates too much", STRICT.incoming(new MemoryLimits(60_000, 25_000, 4, 3))),
-                new Mutant("a receiver holds too much of one sender", STRICT.incoming(new MemoryLimits(30_000, 30_000, 4, 3))),
-                new Mutant("a receiver has too many transfers", STRICT.incoming(new MemoryLimits(30_000, 25_000, 9, 3))));
+                new Mutant(
+                        "a receiver holds too much of one sender",
+                        STRICT.incoming(new MemoryLimits(30_000, 30_000, 4, 3))),
+                new Mutant(
+                        "a receiver has too many transfers", STRICT.incoming(new MemoryLimits(30_000, 25_000, 9, 3))));
     }
 
     private static void run(long seed, TransferLimits machines, TransferLimits believed) {

@@ -119,7 +119,9 @@ final class MistakesTest {
     private static Stream<Mistake> inKeys() {
         return Stream.of(
                 Mistake.of(
-                        "murmur.ports.reddis = 1", "murmur.ports.reddis is not a Murmur setting", "did you mean murmur.ports.redis?"),
+                        "murmur.ports.reddis = 1",
+                        "murmur.ports.reddis is not a Murmur setting",
+                        "did you mean murmur.ports.redis?"),
                 Mistake.of("murmur.node.replicas = 3", "did you mean murmur.cluster.replicas?"),
                 Mistake.of(
                         "murmur.log.colour-of-the-sky = 1",

@@ -248,7 +248,8 @@ final class SettingsFilesTest {
         NodeSettings settings = NodeSettings.load(good("murmur.node.data = data/n1"), Map.of());
         assertEquals(folder.resolve("data/n1"), settings.place().data());
         assertEquals(
-                Path.of("data/n1").toAbsolutePath(), settings.place().dataLocation().former());
+                Path.of("data/n1").toAbsolutePath(),
+                settings.place().dataLocation().former());
     }
 
     @Test

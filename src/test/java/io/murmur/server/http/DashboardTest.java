@@ -64,7 +64,8 @@ final class DashboardTest {
         for (int node = 0; node < FakeNodeView.NAMES.size(); node++) {
             view.hear(
                     node,
-                    new NodeStatus.GossipReport(1, 1_234, 0, 5L << 30, 7, 1, "", Map.of("a", 0.011, "b", 0.049, "c", 0.073)));
+                    new NodeStatus.GossipReport(
+                            1, 1_234, 0, 5L << 30, 7, 1, "", Map.of("a", 0.011, "b", 0.049, "c", 0.073)));
             view.see(node, true, 90_000, "up", "127.0.0.1:1");
         }
     }

@@ -172,7 +172,8 @@ final class ExplainPageTest {
         Value empty = Value.ofOwned(RedisForm.write(HyperLogLog.EMPTY));
         assertEquals(List.of("shown", "is united"), fatesWithHyperLogLogAddition(sibling(OF_A, 1_000, empty)));
         assertEquals(
-                "it is the only version, with the elements of 1 addition", explained().why());
+                "it is the only version, with the elements of 1 addition",
+                explained().why());
     }
 
     @Test

@@ -206,7 +206,9 @@ public final class FakeNodeView implements NodeView {
 
     @Override
     public NodeStatus.@Nullable ConsensusPartitions consensusPartitions() {
-        return fetching == 0 ? null : new NodeStatus.ConsensusPartitions(16, fetching, Map.of("orders", 1, "carts", 5), null);
+        return fetching == 0
+                ? null
+                : new NodeStatus.ConsensusPartitions(16, fetching, Map.of("orders", 1, "carts", 5), null);
     }
 
     /// Sets the number of partitions whose rows this node still has to fetch.
@@ -255,7 +257,8 @@ public final class FakeNodeView implements NodeView {
 
     /// Returns the same comparison as [#ledPartition], but for the `paxos` namespace `locks`.
     public static ConsensusPartition paxosPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
-        return new ConsensusPartition(LOCKS, home, ledPartition(home, differs, ofLast).found());
+        return new ConsensusPartition(
+                LOCKS, home, ledPartition(home, differs, ofLast).found());
     }
 
     /// Returns the report for a `paxos` key. The first replicas reply, and the others do not.

@@ -24,7 +24,8 @@ final class StatusReportTest {
 
     @Test
     void matchesGoldenDocument() throws IOException {
-        view.hear(2, new NodeStatus.GossipReport(13.5, 1_200, 3, 1L << 33, 7, 1, "00000000000000ff", Map.of("a", 0.001)));
+        view.hear(
+                2, new NodeStatus.GossipReport(13.5, 1_200, 3, 1L << 33, 7, 1, "00000000000000ff", Map.of("a", 0.001)));
         view.see(2, false, 12_400, "unreachable", "127.0.0.1:7103");
         String golden;
         try (InputStream in = StatusReportTest.class.getResourceAsStream("/golden/status/node.json")) {

@@ -1,10 +1,5 @@
 package io.murmur.shard.health;
 
-import io.murmur.shard.CorruptRows;
-import io.murmur.shard.ShardWorkload;
-import io.murmur.shard.ThreeShards;
-import io.murmur.shard.context.ShardClients;
-import io.murmur.shard.peers.DiskStates;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +11,11 @@ import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.engine.Sequenced;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.shard.CorruptRows;
+import io.murmur.shard.ShardWorkload;
+import io.murmur.shard.ThreeShards;
+import io.murmur.shard.context.ShardClients;
+import io.murmur.shard.peers.DiskStates;
 import io.murmur.storage.Directories;
 import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.RowFiles;
@@ -98,8 +98,7 @@ final class DiskWatchTest {
         shards.setRoomForSegments(0, false);
         // Small records fill the log long before the rows are worth a flush.
         for (int i = 1; i <= 1_200; i++) {
-            assertEquals(
-                    new Reply.Int(i), shards.ask(0, 0, 1, "INCR", "small").join());
+            assertEquals(new Reply.Int(i), shards.ask(0, 0, 1, "INCR", "small").join());
         }
         awaitState(0, DiskStates.State.FINE);
         shards.setRoomForSegments(0, true);

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;

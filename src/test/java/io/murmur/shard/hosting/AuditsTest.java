@@ -1,6 +1,5 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.ThreeShards;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.shard.ThreeShards;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

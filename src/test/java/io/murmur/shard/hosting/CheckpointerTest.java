@@ -1,10 +1,10 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.ThreeShards;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.resp.Replies;
+import io.murmur.shard.ThreeShards;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

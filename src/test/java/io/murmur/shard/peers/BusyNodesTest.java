@@ -1,11 +1,11 @@
 package io.murmur.shard.peers;
 
-import io.murmur.shard.context.ShardLinks;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.shard.context.ShardLinks;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
 package io.murmur.shard.peers;
 
-import io.murmur.shard.context.ShardLinks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.shard.context.ShardLinks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

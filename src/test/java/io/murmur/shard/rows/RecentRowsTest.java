@@ -3,11 +3,11 @@ package io.murmur.shard.rows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.storage.rows.RocksRows;

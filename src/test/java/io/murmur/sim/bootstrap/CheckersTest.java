@@ -80,15 +80,19 @@ class CheckersTest {
     void rejectsClusterWithoutAllDeclaredNodes() {
         FormedCluster all = cluster(1, TERMS, ant(A1), bee(B1));
         FormedCluster some = cluster(1, TERMS, ant(A1));
-        assertEquals(0, breaches(new ClusterIncludesAllDeclaredNodes(), proposed(A1, 1), voted(B1, 1), formed(A1, all)));
-        assertEquals(1, breaches(new ClusterIncludesAllDeclaredNodes(), proposed(A1, 1), voted(B1, 1), formed(A1, some)));
+        assertEquals(
+                0, breaches(new ClusterIncludesAllDeclaredNodes(), proposed(A1, 1), voted(B1, 1), formed(A1, all)));
+        assertEquals(
+                1, breaches(new ClusterIncludesAllDeclaredNodes(), proposed(A1, 1), voted(B1, 1), formed(A1, some)));
     }
 
     @Test
     void rejectsMemberThatDidNotVote() {
         FormedCluster all = cluster(1, TERMS, ant(A1), bee(B1));
-        assertEquals(1, breaches(new ClusterIncludesAllDeclaredNodes(), proposed(A1, 1), voted(B2, 1), formed(A1, all)));
-        assertEquals(1, breaches(new ClusterIncludesAllDeclaredNodes(), proposed(A1, 1), formed(A1, all), voted(B1, 1)));
+        assertEquals(
+                1, breaches(new ClusterIncludesAllDeclaredNodes(), proposed(A1, 1), voted(B2, 1), formed(A1, all)));
+        assertEquals(
+                1, breaches(new ClusterIncludesAllDeclaredNodes(), proposed(A1, 1), formed(A1, all), voted(B1, 1)));
     }
 
     @Test
@@ -138,9 +142,15 @@ class CheckersTest {
         var other = new BootstrapStatus.Member(cluster(1, TERMS, ant(A1), bee(B2)));
         assertEquals(
                 1,
-                breaches(new NodesJoinOrReportWhyNot(), new Fact.Ended("ant", one, true), new Fact.Ended("bee", other, true)));
+                breaches(
+                        new NodesJoinOrReportWhyNot(),
+                        new Fact.Ended("ant", one, true),
+                        new Fact.Ended("bee", other, true)));
         assertEquals(
                 0,
-                breaches(new NodesJoinOrReportWhyNot(), new Fact.Ended("ant", one, true), new Fact.Ended("bee", one, true)));
+                breaches(
+                        new NodesJoinOrReportWhyNot(),
+                        new Fact.Ended("ant", one, true),
+                        new Fact.Ended("bee", one, true)));
     }
 }

@@ -38,7 +38,8 @@ public final class PlainWritesSupersede implements Checker {
                 VersionVector purged = history.purgedBefore(read.key(), read.endNanos());
                 boolean shows = seen.siblings().stream()
                         .filter(sibling -> !purged.covers(sibling.dot())
-                                || (sibling.isValue() && seen.expiryTimeOf(sibling) > World.wallMillis(read.startNanos())))
+                                || (sibling.isValue()
+                                        && seen.expiryTimeOf(sibling) > World.wallMillis(read.startNanos())))
                         .anyMatch(sibling ->
                                 sibling.operation().equals(earlier.write()) && acknowledged.covers(sibling.dot()));
                 history.judged("PlainWritesSupersede");

@@ -71,7 +71,8 @@ public final class MembershipSimulation {
     /// A second process on a copy of the data directory of a node that runs; null if there is none.
     private @Nullable SimMember clone;
 
-    private MembershipSimulation(long seed, @Nullable ValuesDoNotExpireEarly ends, boolean isCalm, Safeguards safeguards) {
+    private MembershipSimulation(
+            long seed, @Nullable ValuesDoNotExpireEarly ends, boolean isCalm, Safeguards safeguards) {
         this.seed = seed;
         this.ends = ends;
         this.safeguards = safeguards;

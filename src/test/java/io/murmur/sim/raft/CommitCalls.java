@@ -1,11 +1,11 @@
 package io.murmur.sim.raft;
 
 import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;

@@ -1,7 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.linear.Operation;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.resp.Reply;

@@ -1,8 +1,8 @@
 package io.murmur.sim.raft;
 
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.GroupMessage.Watched;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

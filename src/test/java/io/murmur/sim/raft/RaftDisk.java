@@ -2,8 +2,8 @@ package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;

@@ -1,10 +1,10 @@
 package io.murmur.sim.raft;
 
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.GroupMessage.Answered;
 import io.murmur.consensus.group.message.GroupMessage.AttemptId;
 import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.machine.Message;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;

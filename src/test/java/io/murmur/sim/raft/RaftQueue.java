@@ -1,7 +1,7 @@
 package io.murmur.sim.raft;
 
-import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;

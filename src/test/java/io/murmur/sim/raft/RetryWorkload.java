@@ -148,10 +148,7 @@ final class RetryWorkload {
         ended.forEach((append, reply) -> {
             simulation.verdicts.add(reply.equals(Replies.NULL) ? DISCARDED : APPLIED, 1);
             for (int i = 0; i < append.keys().size(); i++) {
-                judge(
-                        append.text(),
-                        append.keys().get(i),
-                        reply instanceof Reply.Array(var all) ? all.get(i) : reply);
+                judge(append.text(), append.keys().get(i), reply instanceof Reply.Array(var all) ? all.get(i) : reply);
             }
         });
     }

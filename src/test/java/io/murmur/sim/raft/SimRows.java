@@ -1,10 +1,10 @@
 package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.rows.FrozenRows;
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.MemoryRows;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.FrozenRows;
+import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.WantedRows;
@@ -206,8 +206,9 @@ final class SimRows implements StoredRows {
         long next = Item.NEVER;
         for (Map.Entry<Key, Row> row : table.of(group).entrySet()) {
             long end = row.getValue().item().dueAt();
-            ExpiryStatus meaning =
-                    end < from.millis() ? ExpiryStatus.GONE : end > wallMillis ? ExpiryStatus.CHANGING : judge.judge(row.getKey(), end);
+            ExpiryStatus meaning = end < from.millis()
+                    ? ExpiryStatus.GONE
+                    : end > wallMillis ? ExpiryStatus.CHANGING : judge.judge(row.getKey(), end);
             next = meaning == ExpiryStatus.GONE ? next : Math.min(next, end);
             if (meaning == ExpiryStatus.DUE) {
                 due.add(row.getKey());

@@ -116,7 +116,7 @@ class CopySpaceTest {
         assertEquals(
                 "the copy " + folder
                         + " was not started: it needs 50.0 MiB, and its disk (/backup (/dev/sdb1)) has 49.0"
- + " MiB free. Free some space, or name a directory on another disk",
+                        + " MiB free. Free some space, or name a directory on another disk",
                 sentence);
     }
 

@@ -172,8 +172,9 @@ class CorruptDataDirectoryTest {
             String sentence = failed.toString();
             assertTrue(sentence.contains("the checksum of record 77 of journal a does not match"), sentence);
             assertTrue(
-                    sentence.contains("--accept-loss, so that it fetches all data from the other nodes; or replace it with"
- + " a complete copy"),
+                    sentence.contains(
+                            "--accept-loss, so that it fetches all data from the other nodes; or replace it with"
+                                    + " a complete copy"),
                     sentence);
             journal.replay("a", new JournalStore.Range(78, 100, 100), _ -> {}).join();
         }

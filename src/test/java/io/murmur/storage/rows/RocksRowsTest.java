@@ -18,8 +18,8 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.NativeLibrary;
-import io.murmur.storage.rows.StoredRows.ExpiryStatus;
 import io.murmur.storage.rows.StoredRows.ExpiryMark;
+import io.murmur.storage.rows.StoredRows.ExpiryStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -204,8 +204,12 @@ final class RocksRowsTest {
             write(rows, GROUP, all);
             ExpiryMark mark = ExpiryMark.at(0);
             for (int round = 0; round <= 10; round++) {
-                StoredRows.ExpiredKeys ended =
-                        rows.expiredBy(GROUP, mark, 500, 100, (key, _) -> deleted.contains(key) ? ExpiryStatus.GONE : ExpiryStatus.DUE);
+                StoredRows.ExpiredKeys ended = rows.expiredBy(
+                        GROUP,
+                        mark,
+                        500,
+                        100,
+                        (key, _) -> deleted.contains(key) ? ExpiryStatus.GONE : ExpiryStatus.DUE);
                 mark = ended.next();
                 assertEquals(round < 10 ? Value.ofOwned(ended.keys().getFirst().bytes()) : Value.EMPTY, mark.key());
                 deleted.addAll(ended.keys());

@@ -69,7 +69,8 @@ final class Router {
                 if (rank >= 0 && namespace != null && namespace.isActive()) {
                     rank = rankInActive(index, peer, topology);
                 }
-                long cost = (index == orderingNode ? 0 : NOT_ORDERING_NODE_PENALTY) + costOf(node, peer, rank, nowNanos);
+                long cost =
+                        (index == orderingNode ? 0 : NOT_ORDERING_NODE_PENALTY) + costOf(node, peer, rank, nowNanos);
                 best = cost < lowest ? peer.address : best;
                 lowest = Math.min(cost, lowest);
             }

@@ -10,7 +10,12 @@ import java.util.List;
 /// @param connectNanos the timeout for a node that is not connected yet
 /// @param hedgeNanos the minimum time after which a read is also sent to another node, or 0 to turn this off
 public record RoutingSettings(
-        List<Address> seeds, String zone, int sharedConnections, long silenceNanos, long connectNanos, long hedgeNanos) {
+        List<Address> seeds,
+        String zone,
+        int sharedConnections,
+        long silenceNanos,
+        long connectNanos,
+        long hedgeNanos) {
 
     public RoutingSettings {
         seeds = List.copyOf(seeds);

@@ -42,7 +42,8 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
         boolean inPath = pathStyle
                 || WITHOUT_SUBDOMAINS.matcher(server.group(2)).matches()
                 || !bucket.matches("[a-z0-9-]*[a-z0-9]");
-        String prefix = targetParts.group(2).isEmpty() ? "" : targetParts.group(2).substring(1) + "/";
+        String prefix =
+                targetParts.group(2).isEmpty() ? "" : targetParts.group(2).substring(1) + "/";
         return new S3Location(scheme + "://" + (inPath ? host + "/" + bucket : bucket + "." + host), bucket, prefix);
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.backup.archive.store;
 
-import io.murmur.tool.Pause;
 import io.murmur.storage.failure.FileErrors;
+import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;

@@ -1,10 +1,7 @@
 package io.murmur.backup.migrate.follow;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.migrate.source.ReplicationLink;
 import io.murmur.backup.migrate.source.SourceKeys;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.RdbEntry;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
@@ -12,6 +9,9 @@ import io.murmur.resp.CommandState;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.redis.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

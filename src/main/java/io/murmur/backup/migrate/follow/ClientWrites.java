@@ -1,10 +1,10 @@
 package io.murmur.backup.migrate.follow;
 
 import io.murmur.backup.load.TargetCluster;
-import io.murmur.tool.redis.RedisConnection;
-import io.murmur.tool.redis.Words;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.tool.redis.RedisConnection;
+import io.murmur.tool.redis.Words;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,6 +1,5 @@
 package io.murmur.backup.migrate.follow;
 
-import io.murmur.tool.CommandFailed;
 import io.murmur.backup.fit.Findings;
 import io.murmur.backup.fit.Fit;
 import io.murmur.backup.load.LargeValues;
@@ -11,13 +10,14 @@ import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.migrate.source.SourceKeys;
 import io.murmur.backup.migrate.source.SourceServer;
 import io.murmur.backup.migrate.source.SourceServers;
-import io.murmur.tool.Pause;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.RdbEntry;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.Pause;
+import io.murmur.tool.redis.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.murmur.backup.migrate.follow;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.migrate.source.FailoverCheck;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +57,9 @@ public final class CutOver {
     public void followUntil(BooleanSupplier shouldStop) throws CommandFailed, InterruptedException {
         do {
             step();
-        } while (lagMillis > CAUGHT_UP_LAG_MILLIS || sum(Follower::staleKeys) > CAUGHT_UP_STALE_KEYS || !shouldStop.getAsBoolean());
+        } while (lagMillis > CAUGHT_UP_LAG_MILLIS
+                || sum(Follower::staleKeys) > CAUGHT_UP_STALE_KEYS
+                || !shouldStop.getAsBoolean());
     }
 
     private void step() throws CommandFailed, InterruptedException {

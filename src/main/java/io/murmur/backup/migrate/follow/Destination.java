@@ -1,7 +1,5 @@
 package io.murmur.backup.migrate.follow;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.fit.Findings;
 import io.murmur.backup.fit.Fit;
 import io.murmur.backup.load.KeyLoader;
@@ -13,11 +11,13 @@ import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.migrate.source.SourceKeys;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.redis.Words;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -98,7 +98,10 @@ public final class Destination implements AutoCloseable {
     /// namespace.
     boolean allowsReplay(Key key) throws CommandFailed, InterruptedException {
         TargetNamespace namespace = cluster.namespaceOf(key);
-        return namespace.isRaft() && namespace.together() && !preexistingKeys.mayContain(key) && fit.nameMisfitReason(key) == null;
+        return namespace.isRaft()
+                && namespace.together()
+                && !preexistingKeys.mayContain(key)
+                && fit.nameMisfitReason(key) == null;
     }
 
     /// Writes keys that were copied from Redis to the cluster. Deletes a key if its copy has no value, has expired
@@ -159,7 +162,8 @@ public final class Destination implements AutoCloseable {
             int currentDatabase = database;
             String cursor = "0";
             do {
-                List<Reply> page = Words.elements(session.require(currentDatabase, "SCAN", cursor, "COUNT", SCAN_COUNT));
+                List<Reply> page =
+                        Words.elements(session.require(currentDatabase, "SCAN", cursor, "COUNT", SCAN_COUNT));
                 cursor = Words.text(page.getFirst());
                 pages.accept(Words.elements(page.getLast()).stream()
                         .map(name -> Key.in(currentDatabase, ((Reply.Bulk) name).bytes()))

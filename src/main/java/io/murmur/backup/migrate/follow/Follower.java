@@ -1,15 +1,15 @@
 package io.murmur.backup.migrate.follow;
 
 import io.murmur.access.Users;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.migrate.source.ReplicationLink;
 import io.murmur.backup.migrate.source.SourceKeys;
-import io.murmur.tool.redis.Words;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.redis.Words;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.murmur.backup.migrate.follow;
 
+import io.murmur.backup.migrate.source.SourceServer;
+import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.backup.migrate.source.SourceServer;
 import io.murmur.tool.redis.Words;
-import io.murmur.resp.Reply;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +101,7 @@ public final class WriteStop {
 
     /// Returns the command with which the user can make Redis accept writes again.
     String undoCommand() {
-        return "CONFIG SET " + SETTING + " " + originalValues.values().iterator().next();
+        return "CONFIG SET " + SETTING + " "
+                + originalValues.values().iterator().next();
     }
 }

@@ -1,8 +1,8 @@
 package io.murmur.backup.migrate.source;
 
+import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.redis.Words;
-import io.murmur.resp.Reply;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,10 +1,10 @@
 package io.murmur.backup.migrate.source;
 
+import io.murmur.resp.Reply;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.redis.Words;
-import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.backup.migrate.source;
 
-import io.murmur.tool.CommandFailed;
 import io.murmur.encoding.rdb.RdbEntry;
+import io.murmur.tool.CommandFailed;
 
 /// A source of keys for an import, such as an RDB file or a scan of a server. It can be read more than once.
 public interface KeySource {

@@ -1,13 +1,13 @@
 package io.murmur.backup.migrate.source;
 
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RespReader;
 import io.murmur.tool.redis.Words;
-import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

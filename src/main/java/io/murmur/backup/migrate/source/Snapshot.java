@@ -1,11 +1,11 @@
 package io.murmur.backup.migrate.source;
 
-import io.murmur.bytes.MalformedBytes;
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import io.murmur.backup.load.Payloads;
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.encoding.rdb.RdbEntry;
 import io.murmur.encoding.rdb.RdbFileReader;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,5 @@
 package io.murmur.backup.migrate.source;
 
-import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.RdbEntry;
 import io.murmur.encoding.rdb.RdbEntry.Foreign;
@@ -9,6 +7,8 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.redis.Words;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +108,8 @@ public final class SourceKeys implements KeySource {
     /// The batches are sized with `MEMORY USAGE`, which also limits the replies that Redis must buffer. That
     /// command only gives an estimate, and the server may reject it. If a batch turns out to be too large, its
     /// remaining replies are dropped, and those keys are read again in smaller batches.
-    public void read(List<Key> keys, boolean withOffsets, BatchConsumer batches) throws CommandFailed, InterruptedException {
+    public void read(List<Key> keys, boolean withOffsets, BatchConsumer batches)
+            throws CommandFailed, InterruptedException {
         List<Long> sizes = sendForEach(keys, key -> List.of(Words.request("MEMORY", "USAGE", key.name()))).stream()
                 .map(replies -> Words.number(replies.getFirst(), 0))
                 .toList();

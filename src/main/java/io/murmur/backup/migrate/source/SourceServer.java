@@ -1,5 +1,7 @@
 package io.murmur.backup.migrate.source;
 
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
@@ -8,8 +10,6 @@ import io.murmur.tool.redis.LoginRefused;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RedisLogin;
 import io.murmur.tool.redis.Words;
-import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,7 +127,8 @@ public final class SourceServer implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             List<Reply> replies = send(requests, bytesMax);
             Reply temporary = replies.stream()
-                    .filter(reply -> reply instanceof Reply.Failure failure && TEMPORARY_ERRORS.contains(failure.code()))
+                    .filter(reply ->
+                            reply instanceof Reply.Failure failure && TEMPORARY_ERRORS.contains(failure.code()))
                     .findFirst()
                     .orElse(null);
             if (temporary == null) {

@@ -1,11 +1,11 @@
 package io.murmur.backup.migrate.source;
 
 import io.murmur.bytes.SlotHash;
+import io.murmur.resp.Reply;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.redis.Words;
-import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -29,7 +29,8 @@ public final class SourceServers implements AutoCloseable {
     /// Connects to the server that the URL names. If it belongs to a Redis Cluster, also discovers the primaries.
     ///
     /// @param printLine prints one line for the user
-    public static SourceServers find(SourceUrl url, Consumer<String> printLine) throws CommandFailed, InterruptedException {
+    public static SourceServers find(SourceUrl url, Consumer<String> printLine)
+            throws CommandFailed, InterruptedException {
         SourceServers found = new SourceServers(url, printLine);
         try {
             found.discover();

@@ -1,11 +1,11 @@
 package io.murmur.backup.migrate.source;
 
+import io.murmur.tls.Certificates;
+import io.murmur.tls.TlsFiles;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.redis.RedisLogin;
-import io.murmur.tls.Certificates;
-import io.murmur.tls.TlsFiles;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -43,8 +43,9 @@ public record SourceUrl(Address address, RedisLogin login) {
         Matcher url = URL.matcher(text);
         int port = url.matches() ? (url.group("port") == null ? DEFAULT_PORT : Integer.parseInt(url.group("port"))) : 0;
         if (port < 1 || port > PORT_MAX) {
-            throw invalidUrl("it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., with no database but /0,"
-                    + " because all databases are imported");
+            throw invalidUrl(
+                    "it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., with no database but /0,"
+                            + " because all databases are imported");
         }
         String user = url.group("user") == null || url.group("user").isEmpty() ? null : decoded(url.group("user"));
         String secret = url.group("password") == null ? password : decoded(url.group("password"));

@@ -77,8 +77,8 @@ public record FormedCluster(
     /// A node that an operator has declared permanently gone.
     ///
     /// @param was the node's last entry as a member
-    /// @param replacement the name of the node that takes over its replicas; empty if all nodes share them, or if they
-    ///     have been reassigned
+    /// @param replacement the name of the node that takes over its replicas; empty if all nodes share them, or if
+    ///     they have been reassigned
     public record Lost(Member was, String replacement) {}
 
     /// The replication settings, which must be the same on all nodes.

@@ -56,8 +56,8 @@ public record DuplicateNodeDetector(ObservedAddress self) {
     /// Returns whether this process is the later of the two, and so has to stop.
     ///
     /// If this data directory's history contains the other process, this directory is the later copy. If neither
-    /// history contains the other process, the start times decide. Exactly one of the processes stops, but with wrong
-    /// clocks it may be either.
+    /// history contains the other process, the start times decide. Exactly one of the processes stops, but with
+    /// wrong clocks it may be either.
     private boolean isLaterThan(ObservedAddress other, DataDirectoryStarts starts) {
         if (starts.has(other.boot()) || other.starts().has(self.boot())) {
             return starts.has(other.boot());

@@ -51,13 +51,14 @@ public final class HeartbeatCheck {
                             ? "is not in cluster " + formed.cluster() + ", or has left it;"
                                     + " murmur plan lists the members"
                             : "is in cluster " + formed.cluster() + " with the id " + expected
-                                    + "; restore that data directory, or a copy of it, or name the nodes that are left in"
- + " murmur recover");
+                                    + "; restore that data directory, or a copy of it, or name the nodes that are left"
+                                    + " in murmur recover");
         } else if (!member.equals(peer.name())) {
             return refused(
                     HeartbeatVerdict.Reason.WRONG_NAME,
                     peer,
-                    "has the data directory of node " + member + "; use that directory only for its own node, or correct murmur.node.name");
+                    "has the data directory of node " + member
+                            + "; use that directory only for its own node, or correct murmur.node.name");
         } else if (isCopy(peer, known)) {
             return refused(
                     HeartbeatVerdict.Reason.COPIED_VOLUME,
@@ -67,8 +68,9 @@ public final class HeartbeatCheck {
             return refused(
                     HeartbeatVerdict.Reason.PUT_BACK_VOLUME,
                     peer,
-                    "lacks writes up to " + remembered.synced() + " that its data directory had: it was rolled back; restore the newer one, or start"
- + " it with --accept-loss");
+                    "lacks writes up to " + remembered.synced()
+                            + " that its data directory had: it was rolled back; restore the newer one, or start"
+                            + " it with --accept-loss");
         }
         return new HeartbeatVerdict.Accepted(
                 known != null && known.last().boot() != peer.boot(),
@@ -77,7 +79,8 @@ public final class HeartbeatCheck {
 
     private boolean isCopy(Introduction peer, @Nullable Known known) {
         boolean claimsOwnId = peer.node().equals(self.node()) && peer.boot() != self.boot();
-        return claimsOwnId || (known != null && known.connected() && known.last().boot() != peer.boot());
+        return claimsOwnId
+                || (known != null && known.connected() && known.last().boot() != peer.boot());
     }
 
     private static HeartbeatVerdict refused(HeartbeatVerdict.Reason reason, Introduction peer, String what) {

@@ -18,8 +18,8 @@ public record PeerProgress(long incarnation, long boot, long synced) {
     /// Returns whether the data directory of `process` lacks writes that another process had synced to it.
     ///
     /// There are two possible causes. The directory was restored to an older state, before this start or an earlier
-    /// one. Or `report` is a delayed message from an earlier process. A running process that checks its own state can
-    /// rule out the second cause.
+    /// one. Or `report` is a delayed message from an earlier process. A running process that checks its own state
+    /// can rule out the second cause.
     public boolean contradicts(Introduction process, OwnProgress report) {
         return incarnation == process.incarnation()
                 && boot != process.boot()

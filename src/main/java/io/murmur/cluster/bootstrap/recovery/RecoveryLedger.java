@@ -58,7 +58,9 @@ public final class RecoveryLedger {
         }
         heard.put(from, peerIncarnation);
         if (received.isAfter(known)) {
-            return received.has(self, incarnation) || isRebuilding ? new Finding.News(received) : new Finding.Lost(received);
+            return received.has(self, incarnation) || isRebuilding
+                    ? new Finding.News(received)
+                    : new Finding.Lost(received);
         } else if (!received.isSameAs(known)) {
             return new Finding.Nothing();
         }

@@ -100,7 +100,9 @@ public final class BlockedCalls {
     /// @param attemptTimeoutMillis the timeout of each single attempt
     public void begin(GroupRequest request, int attemptTimeoutMillis, CallerStep step) {
         nextCheckNanos = waiting.isEmpty() ? step.now().nanos() : nextCheckNanos;
-        waiting.put(request.id(), new Waiting(request, attemptTimeoutMillis, step.now().nanos()));
+        waiting.put(
+                request.id(),
+                new Waiting(request, attemptTimeoutMillis, step.now().nanos()));
         attempts.make(request, new GroupMessage.Waiter(request.id(), 0), attemptTimeoutMillis, step);
     }
 
@@ -124,8 +126,8 @@ public final class BlockedCalls {
         command.served = served;
         command.isWoken |= wasResent;
         // Spread the retries, so that clients that arrived together do not all retry at the same moment.
-        command.retryNanos =
-                step.now().nanosAfterMillis(RETRY_MILLIS_MAX - Math.floorMod(id * CHECK_INTERVAL_MILLIS, RETRY_MILLIS_MAX / 2));
+        command.retryNanos = step.now()
+                .nanosAfterMillis(RETRY_MILLIS_MAX - Math.floorMod(id * CHECK_INTERVAL_MILLIS, RETRY_MILLIS_MAX / 2));
         advance(command, step);
     }
 
@@ -150,7 +152,8 @@ public final class BlockedCalls {
         if (!waiting.isEmpty() && step.now().hasReached(nextCheckNanos)) {
             nextCheckNanos = step.now().nanosAfterMillis(CHECK_INTERVAL_MILLIS);
             for (Waiting command : List.copyOf(waiting.values())) {
-                command.isWoken |= command.served != null && !command.served.leader().equals(leader);
+                command.isWoken |=
+                        command.served != null && !command.served.leader().equals(leader);
                 advance(command, step);
             }
         }
@@ -173,7 +176,8 @@ public final class BlockedCalls {
         } else if (command.isWoken || step.now().hasReached(command.retryNanos)) {
             command.isWoken = false;
             command.served = null;
-            attempts.make(command.request, new GroupMessage.Waiter(id, waitedMillis), command.attemptTimeoutMillis, step);
+            attempts.make(
+                    command.request, new GroupMessage.Waiter(id, waitedMillis), command.attemptTimeoutMillis, step);
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.murmur.consensus.group.caller;
 
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage.Answered;
+import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Declined;
+import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.state.Caller;
-import io.murmur.consensus.group.message.GroupMessage.Answered;
-import io.murmur.consensus.group.message.GroupMessage.Declined;
-import io.murmur.consensus.group.message.GroupMessage.AttemptId;
-import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -193,7 +193,8 @@ public final class GroupCaller implements Requester {
             retryNanos = lastMessageNanos;
             noteProgress(step);
         }
-        OpenCommand command = new OpenCommand(request, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
+        OpenCommand command =
+                new OpenCommand(request, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
         // The leader logs a command that may have run even if it changes nothing. RELEASE relies on this.
         command.mayHaveRun = request.id() == RELEASE.id();
         OpenCommand previous = lastOfConnection.put(request.connection(), command);
@@ -235,7 +236,9 @@ public final class GroupCaller implements Requester {
         Safeguards safeguards = settings.safeguards();
         return command.mayHaveRun
                 || (mustLogThrough != 0 && safeguards.has(Safeguard.FENCE_AFTER_TIMEOUT))
-                || (command.previous != null && command.previous.mayHaveRun && safeguards.has(Safeguard.LOG_BEHIND_RESENT));
+                || (command.previous != null
+                        && command.previous.mayHaveRun
+                        && safeguards.has(Safeguard.LOG_BEHIND_RESENT));
     }
 
     private OpenCommand oldest() {
@@ -310,7 +313,9 @@ public final class GroupCaller implements Requester {
         Served served = Served.of(leader, answered);
         long now = step.now().nanos();
         long left = departure.leftNanos(now);
-        return leader.equals(self.node()) ? served : served.withNetworkTime(now - left, step.replyArrivedNanos() - left);
+        return leader.equals(self.node())
+                ? served
+                : served.withNetworkTime(now - left, step.replyArrivedNanos() - left);
     }
 
     /// Switches to a start number above `start`, which an earlier process of this node has used. A leader would not
@@ -329,8 +334,8 @@ public final class GroupCaller implements Requester {
     }
 
     /// Delivers the notices of a committed entry to this node's subscribers, unless they were delivered before.
-    /// Duplicates occur because a new leader announces entries that its predecessor may have announced. An entry that
-    /// is older than all remembered ones is dropped.
+    /// Duplicates occur because a new leader announces entries that its predecessor may have announced. An entry
+    /// that is older than all remembered ones is dropped.
     private void deliver(GroupMessage.Announced entry, CallerStep step) {
         EntryId id = new EntryId(entry.term(), entry.index());
         boolean isNew = announced.add(id)
@@ -375,7 +380,9 @@ public final class GroupCaller implements Requester {
         OpenCommand command = first;
         while (command != null && command.previous == null && command.reply != null && command.served != null) {
             OpenCommand next = remove(command);
-            lastLargeReply = Replies.weightOf(command.reply) > LARGE_REPLY_BYTES ? Math.max(lastLargeReply, command.number) : lastLargeReply;
+            lastLargeReply = Replies.weightOf(command.reply) > LARGE_REPLY_BYTES
+                    ? Math.max(lastLargeReply, command.number)
+                    : lastLargeReply;
             if (command.waiter != null) {
                 blocked.answered(command.request.id(), command.reply, command.served, command.mayHaveRun, step);
             } else if (command.request.id() != RELEASE.id()) {

@@ -11,7 +11,8 @@ import io.murmur.machine.Safeguards;
 /// @param runMillisMax the longest time that one command or transaction may run
 /// @param environment the information about the group and the cluster that commands need
 /// @param safeguards the enabled safety rules. Only tests disable any
-public record GroupSettings(long changeBytesMax, int runMillisMax, CommandEnvironment environment, Safeguards safeguards) {
+public record GroupSettings(
+        long changeBytesMax, int runMillisMax, CommandEnvironment environment, Safeguards safeguards) {
 
     /// Creates settings with the default time limit for commands.
     public GroupSettings(long changeBytesMax, CommandEnvironment environment, Safeguards safeguards) {

@@ -1,11 +1,11 @@
 package io.murmur.consensus.group.leader;
 
+import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Caller;
-import io.murmur.consensus.group.message.GroupMessage.AttemptId;
-import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -42,8 +42,8 @@ final class HeldCommands {
         /// Tries to execute a command. Returns null if the command has been handled, and otherwise the reason why it
         /// has to wait.
         ///
-        /// @param loads the number of different obstacles, usually rows on disk, for which the command has already
-        ///     waited
+        /// @param loads the number of different obstacles, usually rows on disk, for which the command has
+        ///     already waited
         @Nullable
         Obstacle run(Arrived command, int loads);
     }
@@ -84,7 +84,9 @@ final class HeldCommands {
     /// Holds a command if the previous command of its connection is held, and returns whether it did so.
     boolean addIfPredecessorHeld(Arrived command) {
         Submit submit = command.submit();
-        ConnectionQueue queue = queues.isEmpty() ? null : queueByCommand.get(new CommandId(submit.attemptId().caller(), submit.after()));
+        ConnectionQueue queue = queues.isEmpty()
+                ? null
+                : queueByCommand.get(new CommandId(submit.attemptId().caller(), submit.after()));
         if (queue != null) {
             enqueue(queue, command);
         }

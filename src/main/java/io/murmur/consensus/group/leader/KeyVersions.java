@@ -51,8 +51,8 @@ final class KeyVersions {
 
     /// Executes `WATCH`, and returns the versions of its keys.
     ///
-    /// @param committed returns a log index that includes all lookups so far, and that is committed before the reply
-    ///     is sent
+    /// @param committed returns a log index that includes all lookups so far, and that is committed before the
+    ///     reply is sent
     Reply watch(Request command, int database, Workspace keys, LongSupplier committed) {
         List<Key> watched = IntStream.range(1, command.size())
                 .mapToObj(at -> Key.in(database, command.at(at)))

@@ -1,12 +1,19 @@
 package io.murmur.consensus.group.leader;
 
 import io.murmur.consensus.group.caller.BlockedCalls;
+import io.murmur.consensus.group.leader.HeldCommands.Arrived;
+import io.murmur.consensus.group.leader.PendingReplies.Pending;
 import io.murmur.consensus.group.locks.KeyLocked;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.locks.Participant;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.FlushStep;
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage.AskRows;
+import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Declined;
+import io.murmur.consensus.group.message.GroupMessage.Submit;
+import io.murmur.consensus.group.message.GroupMessage.Watched;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.message.TransactionStep;
@@ -25,13 +32,6 @@ import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.group.state.Result;
 import io.murmur.consensus.group.state.ResultMemory;
 import io.murmur.consensus.group.state.StagedChanges;
-import io.murmur.consensus.group.message.GroupMessage.AskRows;
-import io.murmur.consensus.group.message.GroupMessage.Declined;
-import io.murmur.consensus.group.message.GroupMessage.AttemptId;
-import io.murmur.consensus.group.message.GroupMessage.Submit;
-import io.murmur.consensus.group.message.GroupMessage.Watched;
-import io.murmur.consensus.group.leader.HeldCommands.Arrived;
-import io.murmur.consensus.group.leader.PendingReplies.Pending;
 import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.engine.CommandDefect;
@@ -419,8 +419,8 @@ public final class LeaderTerm {
     }
 
     /// Returns whether flow control admits a command. It always admits the caller's oldest open command, because the
-    /// caller can confirm replies only by raising its floor past that command. It also admits steps with short replies
-    /// on which other commands may be waiting.
+    /// caller can confirm replies only by raising its floor past that command. It also admits steps with short
+    /// replies on which other commands may be waiting.
     private boolean hasCapacityForReply(Submit submit) {
         return submit.attemptId().number() == submit.floor()
                 || isWithinReplyLimit(submit.attemptId().caller())
@@ -436,8 +436,8 @@ public final class LeaderTerm {
     ///
     /// - A flush can block transactions across groups.
     /// - A backup can delay their commits.
-    /// - A listing reads only the committed rows. Until this leader has committed an entry, those may lack writes that
-    ///   an earlier leader has acknowledged.
+    /// - A listing reads only the committed rows. Until this leader has committed an entry, those may lack writes
+    ///   that an earlier leader has acknowledged.
     private boolean mustPostpone(GroupOperation operation, GroupStep step) {
         return (operation instanceof TransactionStep.Observe && flushes.holdsTransactions())
                 || cuts.mustDelay(operation, step.now())
@@ -554,8 +554,8 @@ public final class LeaderTerm {
     }
 
     /// Aborts a listing while an uncommitted entry changes a key of a namespace that is being added or is changing its
-    /// protocol. Such a change is preceded by a search for the namespace's keys. A listing shows only committed rows,
-    /// so the search would miss a write that commits later.
+    /// protocol. Such a change is preceded by a search for the namespace's keys. A listing shows only committed
+    /// rows, so the search would miss a write that commits later.
     private void checkReservedKeys(Workspace workspace) {
         if (safeguards.has(Safeguard.SEARCH_AFTER_WRITES)
                 && uncommittedItems.keySet().stream().anyMatch(workspace.environment()::isReserved)) {
@@ -911,8 +911,8 @@ public final class LeaderTerm {
     }
 
     /// Returns a log index that includes everything that the running command has read or changed, and delays the reply
-    /// until that index is committed. An uncommitted index must not reach the caller, because the next leader could use
-    /// it for other changes.
+    /// until that index is committed. An uncommitted index must not reach the caller, because the next leader could
+    /// use it for other changes.
     private long indexToAwait(Workspace workspace) {
         readIndex = workspace.changes().isEmpty() ? Math.max(readIndex, versions.baseIndex()) : raft.lastIndex() + 1;
         return readIndex;

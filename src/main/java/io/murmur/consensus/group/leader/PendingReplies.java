@@ -1,9 +1,9 @@
 package io.murmur.consensus.group.leader;
 
-import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.message.GroupMessage.Answered;
-import io.murmur.consensus.group.message.GroupMessage.Declined;
 import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Declined;
+import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.machine.Safeguard;
@@ -128,7 +128,11 @@ final class PendingReplies {
                     pending.attemptId.caller().node(),
                     isDetailed
                             ? new Answered(
-                                    pending.attemptId, pending.reply, microsOf(total), microsOf(queued), microsOf(pending.ranNanos))
+                                    pending.attemptId,
+                                    pending.reply,
+                                    microsOf(total),
+                                    microsOf(queued),
+                                    microsOf(pending.ranNanos))
                             : new Answered(pending.attemptId, pending.reply, microsOf(total)));
         }
     }
@@ -147,7 +151,8 @@ final class PendingReplies {
     /// resends it.
     void declineAll(GroupStep step) {
         for (Collection<Pending> replies : List.of(writes, reads, newReads)) {
-            replies.forEach(pending -> step.send(pending.attemptId.caller().node(), new Declined(pending.attemptId, true, raft.leader())));
+            replies.forEach(pending ->
+                    step.send(pending.attemptId.caller().node(), new Declined(pending.attemptId, true, raft.leader())));
             replies.clear();
         }
         newWrites.clear();

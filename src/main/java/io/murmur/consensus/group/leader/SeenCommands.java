@@ -1,11 +1,11 @@
 package io.murmur.consensus.group.leader;
 
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.state.OpenCommands;
 import io.murmur.consensus.group.state.Result;
-import io.murmur.consensus.group.message.GroupMessage.AttemptId;
-import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
@@ -69,8 +69,8 @@ public final class SeenCommands {
 
     /// Records the arrival of a command.
     ///
-    /// @return false if the command must not be handled: this attempt or a later one has arrived before, the command
-    ///     is below its caller's floor, or the caller's node has used a higher start number
+    /// @return false if the command must not be handled: this attempt or a later one has arrived before, the
+    ///     command is below its caller's floor, or the caller's node has used a higher start number
     public boolean add(Submit submit) {
         AttemptId attemptId = submit.attemptId();
         CallerState process = processes.get(attemptId.caller().node());

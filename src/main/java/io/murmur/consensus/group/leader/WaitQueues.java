@@ -52,9 +52,10 @@ public final class WaitQueues {
     ///
     /// @param number orders clients that have the same times
     /// @param sinceNanos the time at which the client started to wait
-    /// @param untilNanos the time by which the command has either timed out or been retried, so that this record can
-    ///     be dropped
-    private record Waiting(WaiterId waiterId, long number, long sinceNanos, long untilNanos, Blocked blocked, Client client) {}
+    /// @param untilNanos the time by which the command has either timed out or been retried, so that this record
+    ///     can be dropped
+    private record Waiting(
+            WaiterId waiterId, long number, long sinceNanos, long untilNanos, Blocked blocked, Client client) {}
 
     /// The clients that were woken for a key and have not retried yet. Until they have, or until `untilNanos`, no
     /// other client is woken for that key.
@@ -226,7 +227,9 @@ public final class WaitQueues {
 
     private void wake(Waiting waiting, BiConsumer<NodeId, Message> sender) {
         remove(waiting);
-        sender.accept(waiting.waiterId().node(), new GroupMessage.Woken(waiting.waiterId().id()));
+        sender.accept(
+                waiting.waiterId().node(),
+                new GroupMessage.Woken(waiting.waiterId().id()));
     }
 
     /// Wakes all clients when the term ends, so that they retry at the next leader.

@@ -209,8 +209,7 @@ public final class LockTable {
     }
 
     /// Returns a transaction that has locked one of these keys, or null if none is locked.
-    public @Nullable
-    TransactionId holderOf(Collection<Key> keys) {
+    public @Nullable TransactionId holderOf(Collection<Key> keys) {
         for (Key key : keys) {
             OpenTransaction open = byKey.get(key);
             if (open != null) {
@@ -247,8 +246,8 @@ public final class LockTable {
     public void checkListing(long arrivalSequence) {
         if (safeguards.has(Safeguard.LIST_WAITS_FOR_PREPARED)) {
             Stream.concat(bySlot.values().stream(), unappliedEnds.stream().map(UnappliedEnd::open))
-                    .filter(open ->
-                            open.sequence <= arrivalSequence && open.part.changes().changesKeySet())
+                    .filter(open -> open.sequence <= arrivalSequence
+                            && open.part.changes().changesKeySet())
                     .findFirst()
                     .ifPresent(open -> {
                         throw new KeyLocked(open.part.id());
@@ -299,7 +298,8 @@ public final class LockTable {
             boolean isReachable = step.isReachable(coordinator);
             // Report an inherited commit early, because it may be old. If each leader waited the full time, a series
             // of short terms would keep it forever.
-            boolean isNewDecision = open.part.state() == Participation.State.COMMITTED && open.sequence > inheritedSequence;
+            boolean isNewDecision =
+                    open.part.state() == Participation.State.COMMITTED && open.sequence > inheritedSequence;
             int firstReport = isNewDecision ? FORGET_CHECKS : REPORT_CHECKS;
             GroupMessage.InDoubt inDoubt = new GroupMessage.InDoubt(open.part.header(), false);
             if (isReachable && checks >= firstReport && checks % REPORT_CHECKS == 0) {

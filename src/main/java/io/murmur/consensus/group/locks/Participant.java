@@ -289,8 +289,8 @@ public final class Participant {
         if (part == null) {
             return TransactionStep.CONFLICT;
         } else if (part.keys().stream()
-                .anyMatch(key ->
-                        !HiddenKeys.isHidden(key) && logged.environment().isReserved(key))) {
+                .anyMatch(
+                        key -> !HiddenKeys.isHidden(key) && logged.environment().isReserved(key))) {
             throw new Aborted("TRYAGAIN", "the namespace of a key is being changed; nothing was done");
         }
         vote(part.header(), part.keys(), changes, logged);

@@ -1,11 +1,11 @@
 package io.murmur.consensus.group.locks;
 
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.StepFormat;
 import io.murmur.consensus.group.message.TransactionHeader;
 import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.state.StagedChanges;
-import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import java.util.List;

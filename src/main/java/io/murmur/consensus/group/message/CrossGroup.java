@@ -72,7 +72,8 @@ public record CrossGroup(
 
     /// Returns a copy of this operation in which `command` replaces the single command. The keys stay the same.
     public CrossGroup with(Request command) {
-        List<KeyedCommand> only = List.of(new KeyedCommand(command, keyed.getFirst().keys()));
+        List<KeyedCommand> only =
+                List.of(new KeyedCommand(command, keyed.getFirst().keys()));
         return new CrossGroup(protocol, only, isExec, watched, groupByKey, isRead, awaitsCommit);
     }
 }

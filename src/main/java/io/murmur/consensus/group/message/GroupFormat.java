@@ -1,23 +1,23 @@
 package io.murmur.consensus.group.message;
 
-import io.murmur.consensus.group.rows.KeyedRow;
-import io.murmur.consensus.group.rows.Row;
-import io.murmur.consensus.group.state.Caller;
-import io.murmur.consensus.group.state.ResultMemory;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.consensus.group.message.GroupMessage.Answered;
+import io.murmur.consensus.group.message.GroupMessage.AskLeader;
 import io.murmur.consensus.group.message.GroupMessage.AskRows;
-import io.murmur.consensus.group.message.GroupMessage.Declined;
-import io.murmur.consensus.group.message.GroupMessage.SnapshotEnd;
-import io.murmur.consensus.group.message.GroupMessage.KnownLeader;
 import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.Declined;
+import io.murmur.consensus.group.message.GroupMessage.KnownLeader;
 import io.murmur.consensus.group.message.GroupMessage.Page;
 import io.murmur.consensus.group.message.GroupMessage.Range;
-import io.murmur.consensus.group.message.GroupMessage.AskLeader;
+import io.murmur.consensus.group.message.GroupMessage.SnapshotEnd;
 import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupMessage.Watched;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.group.state.ResultMemory;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
@@ -168,7 +168,11 @@ public final class GroupFormat {
     }
 
     private static void writePage(Page page, BytesWriter out) {
-        out.u8(PAGE).varint(page.term()).i64(page.transferId()).varint(page.number()).varint(page.previous());
+        out.u8(PAGE)
+                .varint(page.term())
+                .i64(page.transferId())
+                .varint(page.number())
+                .varint(page.previous());
         Range range = page.range();
         out.u8(range == null ? 0 : 1);
         if (range != null) {
@@ -215,7 +219,8 @@ public final class GroupFormat {
             Key key = Key.ofOwned(in.bytes());
             changes.put(key, in.u8() == 0 ? null : readRow(in));
         }
-        SnapshotEnd end = in.u8() == 0 ? null : new SnapshotEnd(in.varint(), in.varint(), in.i64(), ResultMemory.readFrom(in));
+        SnapshotEnd end =
+                in.u8() == 0 ? null : new SnapshotEnd(in.varint(), in.varint(), in.i64(), ResultMemory.readFrom(in));
         return new Page(term, transferId, number, previous, range, changes, end);
     }
 
@@ -270,11 +275,20 @@ public final class GroupFormat {
         return switch (kind) {
             case SUBMIT -> readSubmit(attemptId, in);
             case ANSWERED ->
-                attemptId.attempt() == 0 ? readOutdated(attemptId, in) : new Answered(attemptId, ReplyFormat.read(in), in.varint());
-            case ANSWERED_IN_DETAIL -> new Answered(attemptId, ReplyFormat.read(in), in.varint(), in.varint(), in.varint());
+                attemptId.attempt() == 0
+                        ? readOutdated(attemptId, in)
+                        : new Answered(attemptId, ReplyFormat.read(in), in.varint());
+            case ANSWERED_IN_DETAIL ->
+                new Answered(attemptId, ReplyFormat.read(in), in.varint(), in.varint(), in.varint());
             case DECIDED ->
                 new GroupMessage.Decided(
-                        attemptId, ReplyFormat.read(in), in.varint(), in.varint(), in.varint(), in.varint(), in.varint());
+                        attemptId,
+                        ReplyFormat.read(in),
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.varint());
             case DECLINED -> {
                 int flags = in.u8();
                 @Nullable NodeId leader = (flags & HAS_LEADER) != 0 ? new NodeId(in.i64()) : null;

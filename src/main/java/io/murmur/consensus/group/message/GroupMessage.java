@@ -48,9 +48,10 @@ public sealed interface GroupMessage extends Message {
     /// Asks the leader to execute an operation.
     ///
     /// @param floor the lowest command number for which the caller still awaits a reply
-    /// @param after the number of the previous command of the same connection, or 0 if that command is no longer open
-    /// @param mayHaveRun whether an attempt of this command, or of an earlier one, got no reply. The leader then logs
-    ///     the command even if it changes nothing
+    /// @param after the number of the previous command of the same connection, or 0 if that command is no longer
+    ///     open
+    /// @param mayHaveRun whether an attempt of this command, or of an earlier one, got no reply. The leader then
+    ///     logs the command even if it changes nothing
     /// @param waiter the client to wake if the command blocks, or null if no client waits
     record Submit(
             AttemptId attemptId,
@@ -68,10 +69,11 @@ public sealed interface GroupMessage extends Message {
     /// The leader's reply to a [Submit].
     ///
     /// @param micros the total time that the command spent at the leader
-    /// @param queuedMicros the part of `micros` in which the command waited, see `Served`. It is 0, like `ranMicros`,
-    ///     while the cluster has nodes of earlier releases
+    /// @param queuedMicros the part of `micros` in which the command waited, see `Served`. It is 0, like
+    ///     `ranMicros`, while the cluster has nodes of earlier releases
     /// @param ranMicros the part of `micros` in which the command was executed
-    record Answered(AttemptId attemptId, Reply reply, long micros, long queuedMicros, long ranMicros) implements ToCaller {
+    record Answered(AttemptId attemptId, Reply reply, long micros, long queuedMicros, long ranMicros)
+            implements ToCaller {
         public Answered(AttemptId attemptId, Reply reply, long micros) {
             this(attemptId, reply, micros, 0, 0);
         }
@@ -81,14 +83,23 @@ public sealed interface GroupMessage extends Message {
     ///
     /// @param micros the total time that the command spent at the proposer. The other times are parts of it
     record Decided(
-            AttemptId attemptId, Reply reply, long micros, long ranMicros, long readMicros, long prepareMicros, long acceptMicros)
+            AttemptId attemptId,
+            Reply reply,
+            long micros,
+            long ranMicros,
+            long readMicros,
+            long prepareMicros,
+            long acceptMicros)
             implements ToCaller {}
 
     /// Tells a caller to resend its command, because this replica is not the leader or cannot accept the command yet.
     ///
     /// @param mayHaveRun whether this attempt may have taken effect, or may still take effect
     /// @param leader the leader as far as the replica knows, or null if it knows none
-    record Declined(AttemptId attemptId, boolean mayHaveRun, @Nullable NodeId leader) implements ToCaller {}
+    record Declined(
+            AttemptId attemptId,
+            boolean mayHaveRun,
+            @Nullable NodeId leader) implements ToCaller {}
 
     /// Refuses a command because an earlier process of the caller's node had a higher start number. This happens if
     /// the clocks were ahead when that process started, and the node has lost its disk since.
@@ -113,8 +124,8 @@ public sealed interface GroupMessage extends Message {
     /// Reports a transaction across groups that has not ended in time. A leader sends it to the transaction's
     /// coordinator, or to its own node if the coordinator is unreachable or stuck.
     ///
-    /// @param isBlocked whether only the coordinator or an operator can end the transaction. In that case the message
-    ///     goes to all nodes
+    /// @param isBlocked whether only the coordinator or an operator can end the transaction. In that case the
+    ///     message goes to all nodes
     record InDoubt(TransactionHeader header, boolean isBlocked) implements GroupMessage {}
 
     /// Asks a replica which node leads. A caller sends it when the leader does not reply to its commands.
@@ -127,11 +138,12 @@ public sealed interface GroupMessage extends Message {
     /// leader has discarded, or if its disk has lost data.
     ///
     /// @param isMember false if the replica's disk may have lost votes or entries, see `SnapshotSender`
-    /// @param transferId a random id of the transfer. It keeps the replica from accepting a page that was meant for an
-    ///     earlier state of its disk
+    /// @param transferId a random id of the transfer. It keeps the replica from accepting a page that was meant for
+    ///     an earlier state of its disk
     /// @param since the log index up to which the replica's rows are already complete, or 0 if it may have no rows
     /// @param appliedPage the number of the last page that the replica has applied, or 0 before the first page
-    record AskRows(long term, boolean isMember, long transferId, long since, long appliedPage) implements GroupMessage {}
+    record AskRows(long term, boolean isMember, long transferId, long since, long appliedPage)
+            implements GroupMessage {}
 
     /// One page of a snapshot, with rows in their current state at the leader.
     ///

@@ -82,7 +82,9 @@ public sealed interface GroupOperation
             case FlushStep step -> List.of(step.asCommand());
             case TransactionStep _ -> List.of();
             case CrossGroup crossGroup ->
-                crossGroup.keyed().stream().map(CrossGroup.KeyedCommand::command).toList();
+                crossGroup.keyed().stream()
+                        .map(CrossGroup.KeyedCommand::command)
+                        .toList();
             case ListKeys(var from, var limit, var database) ->
                 List.of(Request.of("KV.LIST", Long.toString(from), Long.toString(limit), Long.toString(database)));
             case CountKeys(var from, var rows, var databases) ->

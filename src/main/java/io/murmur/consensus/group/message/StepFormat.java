@@ -1,9 +1,9 @@
 package io.murmur.consensus.group.message;
 
-import io.murmur.consensus.group.state.StagedChanges;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.group.state.StagedChanges;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -87,8 +87,8 @@ public sealed interface TransactionStep extends GroupOperation {
     ///
     /// @param waits whether the step may wait for a lock instead of reporting a conflict
     /// @param part the commands and watched keys of this group
-    /// @param deadlineMillis the deadline. If it is [#UNTIMED], the step always stages the changes, and the reply is
-    ///     the plain list of results
+    /// @param deadlineMillis the deadline. If it is [#UNTIMED], the step always stages the changes, and the reply
+    ///     is the plain list of results
     record Prepare(TransactionHeader header, boolean waits, GroupOperation.Transaction part, long deadlineMillis)
             implements TransactionStep {}
 

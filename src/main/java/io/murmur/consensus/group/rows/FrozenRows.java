@@ -38,8 +38,7 @@ public final class FrozenRows {
         changes.put(key, item);
     }
 
-    public @Nullable
-    Item find(Key key) {
+    public @Nullable Item find(Key key) {
         if (changes.containsKey(key)) {
             return changes.get(key);
         }

@@ -1,5 +1,8 @@
 package io.murmur.consensus.group.snapshot;
 
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.locks.Participation;
 import io.murmur.consensus.group.message.CutStep;
@@ -8,9 +11,6 @@ import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.consensus.group.rows.FrozenRows;
-import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
-import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.HiddenKeys;

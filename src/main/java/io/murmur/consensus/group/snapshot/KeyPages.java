@@ -57,7 +57,8 @@ public final class KeyPages {
             }
             for (KeyedRow keyedRow : page) {
                 // Looking up an expired key deletes it, so it cannot reappear if the group's time goes back.
-                boolean isVisible = !keyedRow.row().item().hasEndedAt(newest.wallMillis()) || newest.has(keyedRow.key());
+                boolean isVisible =
+                        !keyedRow.row().item().hasEndedAt(newest.wallMillis()) || newest.has(keyedRow.key());
                 if (isVisible && isList) {
                     keys.add(Reply.bulk(keyedRow.key().bytes()));
                 } else if (isVisible) {

@@ -1,16 +1,16 @@
 package io.murmur.consensus.group.snapshot;
 
-import io.murmur.consensus.group.rows.KeyedRow;
-import io.murmur.consensus.group.rows.Row;
-import io.murmur.consensus.group.rows.Rows;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.XxHash64;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
 import io.murmur.consensus.group.message.GroupMessage.Digests;
 import io.murmur.consensus.group.message.GroupMessage.Held;
 import io.murmur.consensus.group.message.GroupMessage.HeldRow;
-import io.murmur.consensus.group.message.GroupMessage.RowDigest;
 import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
+import io.murmur.consensus.group.message.GroupMessage.RowDigest;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.Rows;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;

@@ -1,12 +1,12 @@
 package io.murmur.consensus.group.snapshot;
 
 import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.consensus.group.rows.KeyedRow;
-import io.murmur.consensus.group.rows.Rows;
-import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.message.GroupMessage.AskRows;
 import io.murmur.consensus.group.message.GroupMessage.Page;
 import io.murmur.consensus.group.message.GroupMessage.Range;
+import io.murmur.consensus.group.rows.KeyedRow;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.raft.RaftStep;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;

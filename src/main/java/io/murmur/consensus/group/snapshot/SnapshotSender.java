@@ -1,5 +1,9 @@
 package io.murmur.consensus.group.snapshot;
 
+import io.murmur.consensus.group.message.GroupMessage.AskRows;
+import io.murmur.consensus.group.message.GroupMessage.Page;
+import io.murmur.consensus.group.message.GroupMessage.Range;
+import io.murmur.consensus.group.message.GroupMessage.SnapshotEnd;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
@@ -7,10 +11,6 @@ import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.ResultMemory;
-import io.murmur.consensus.group.message.GroupMessage.AskRows;
-import io.murmur.consensus.group.message.GroupMessage.SnapshotEnd;
-import io.murmur.consensus.group.message.GroupMessage.Page;
-import io.murmur.consensus.group.message.GroupMessage.Range;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftStep;
 import io.murmur.machine.Key;
@@ -54,8 +54,8 @@ public final class SnapshotSender {
         /// The number of the last page that the replica had applied when this object was created.
         private final long initialPage;
         /// The index of the entry that a majority without the replica must have before any page is sent, or 0 if
-        /// there is no such condition. It is reset to 0 once the condition holds, because in a later epoch there may
-        /// be no majority without the replica.
+        /// there is no such condition. It is reset to 0 once the condition holds, because in a later epoch
+        /// there may be no majority without the replica.
         private long neededIndex;
         /// The request that has not been answered yet, or null.
         private @Nullable AskRows pendingRequest;
@@ -81,7 +81,9 @@ public final class SnapshotSender {
         private boolean isContinuedBy(AskRows ask) {
             long appliedPage = ask.appliedPage();
             return transferId == ask.transferId()
-                    && (sent == null ? appliedPage == initialPage : appliedPage == sent.previous() || appliedPage == sent.number());
+                    && (sent == null
+                            ? appliedPage == initialPage
+                            : appliedPage == sent.previous() || appliedPage == sent.number());
         }
 
         private void note(Key key) {

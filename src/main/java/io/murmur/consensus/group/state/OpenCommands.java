@@ -52,13 +52,13 @@ public final class OpenCommands<V> {
         return numbers[first + position];
     }
 
-    @SuppressWarnings("unchecked") public // Only put stores values.
+    @SuppressWarnings("unchecked")
+    public // Only put stores values.
     V valueAt(int position) {
         return (V) Objects.requireNonNull(values[first + position]);
     }
 
-    public @Nullable
-    V get(long number) {
+    public @Nullable V get(long number) {
         int at = search(number);
         return at < 0 ? null : valueAt(at - first);
     }

@@ -51,8 +51,7 @@ public final class ResultMemory {
     }
 
     /// Returns the logged reply to a command, or null if there is none.
-    public @Nullable
-    LoggedReply find(Caller caller, long number) {
+    public @Nullable LoggedReply find(Caller caller, long number) {
         OpenCommands<LoggedReply> process = processOf(caller.node());
         return process == null || process.start != caller.start() ? null : process.get(number);
     }

@@ -187,7 +187,9 @@ public final class LaneSurveyor {
                 budget.take(found.size());
                 living.addAll(found);
                 looked.addRange(
-                        actor, from, budget.dots > 0 ? to : found.getLast().dot().counter());
+                        actor,
+                        from,
+                        budget.dots > 0 ? to : found.getLast().dot().counter());
             }
         }
         return new SurveyAnswer.Missing(

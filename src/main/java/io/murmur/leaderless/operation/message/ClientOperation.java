@@ -49,8 +49,8 @@ public sealed interface ClientOperation extends Message {
 
     /// Changes a key.
     ///
-    /// @param past the events that the client has seen. Null for a plain write, which supersedes all writes that were
-    ///     acknowledged before it
+    /// @param past the events that the client has seen. Null for a plain write, which supersedes all writes that
+    ///     were acknowledged before it
     /// @param tries whether this attempt may be a retry, or may be followed by retries. Increments and changes of
     ///     elements are sent only once, because each coordinator that received them would execute them
     /// @param writeQuorum the write quorum W, or 0 to use the namespace's W
@@ -136,8 +136,8 @@ public sealed interface ClientOperation extends Message {
     ///
     /// @param limit the maximum number of keys that each replica lists. The merged list may be longer
     /// @param database the database whose keys are listed
-    /// @param readQuorum if not 0, the number of replicas to ask. Only leaderless keys are then listed. This field is
-    ///     not sent to other nodes
+    /// @param readQuorum if not 0, the number of replicas to ask. Only leaderless keys are then listed. This field
+    ///     is not sent to other nodes
     record List(int partition, long fromHash, int limit, int database, int readQuorum) implements ClientOperation {
 
         public List(int partition, long fromHash, int limit, int database) {
@@ -147,8 +147,8 @@ public sealed interface ClientOperation extends Message {
 
     /// Counts the keys of a partition that have a visible value.
     ///
-    /// @param mayEstimate whether the number of `raft` keys may be estimated instead of reading them all. This field
-    ///     is not sent to other nodes
+    /// @param mayEstimate whether the number of `raft` keys may be estimated instead of reading them all. This
+    ///     field is not sent to other nodes
     /// @param databases a bit set of the databases whose counts are needed. This field is not sent to other nodes
     record Count(int partition, boolean mayEstimate, int databases) implements ClientOperation {
         public Count(int partition) {

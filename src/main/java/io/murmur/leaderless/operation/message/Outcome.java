@@ -16,11 +16,11 @@ public sealed interface Outcome extends Message {
 
     /// The result of a write that is durable on W replicas.
     ///
-    /// @param past the events that were written or superseded. The client may send them as the causal context of its
-    ///     next write
+    /// @param past the events that were written or superseded. The client may send them as the causal context of
+    ///     its next write
     /// @param existed whether the key had a visible value on the coordinator's replica before the write
-    /// @param number the new value of a counter, or the number of added or removed elements, according to W replicas.
-    ///     It is 0 for other writes
+    /// @param number the new value of a counter, or the number of added or removed elements, according to W
+    ///     replicas. It is 0 for other writes
     record Written(CausalPast past, boolean existed, long number) implements Outcome {
 
         /// Creates the result of a write that affects the whole key.

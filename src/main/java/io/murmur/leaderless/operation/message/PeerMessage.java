@@ -35,7 +35,8 @@ public sealed interface PeerMessage extends Message {
     /// The result of a [Forward].
     ///
     /// @param path the trace spans of the operation on the executing node and on the replicas that it asked
-    /// @param isDetailed whether the spans are sent. Otherwise only their sum is sent, as part of the frame's timing
+    /// @param isDetailed whether the spans are sent. Otherwise only their sum is sent, as part of the frame's
+    ///     timing
     /// @param endedNanos when the last span ends, on the monotonic clock of the executing node. This field is not
     ///     sent
     record Forwarded(long correlation, Outcome outcome, List<Span> path, boolean isDetailed, long endedNanos)

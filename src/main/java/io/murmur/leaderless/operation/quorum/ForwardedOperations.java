@@ -34,7 +34,9 @@ public final class ForwardedOperations {
     ///   them after it has left.
     public List<NodeId> preferredNodes(Target target, ClientOperation.OfKey operation, Targets targets) {
         boolean dependsOnOrder = operation.replyDependsOnOrder() && safeguards.has(Safeguard.ORDER_AT_FIRST_REPLICA);
-        return dependsOnOrder || (operation.isWrite() && target.isLeaving()) ? targets.reachableBefore(target) : List.of();
+        return dependsOnOrder || (operation.isWrite() && target.isLeaving())
+                ? targets.reachableBefore(target)
+                : List.of();
     }
 
     /// Returns a message with the next serial number that forwards `operation`.
@@ -51,9 +53,9 @@ public final class ForwardedOperations {
 
     /// Returns the operation to execute for a forwarded message.
     ///
-    /// A forwarded write may arrive after the client has retried it on another node. So if retries are possible, the
-    /// write is treated like a retry, and the replicas are first asked for earlier attempts. This is unnecessary if
-    /// this node's replica learns of every retry.
+    /// A forwarded write may arrive after the client has retried it on another node. So if retries are possible,
+    /// the write is treated like a retry, and the replicas are first asked for earlier attempts. This is
+    /// unnecessary if this node's replica learns of every retry.
     public ClientOperation operationOf(PeerMessage.Forward forward, Targets targets) {
         return forward.operation() instanceof ClientOperation.OfKey ofKey
                         && (!seesAllRetries(ofKey, targets.namespaces().of(ofKey.key()))
@@ -67,6 +69,8 @@ public final class ForwardedOperations {
     /// duplicates.
     private boolean seesAllRetries(ClientOperation.OfKey operation, Namespace namespace) {
         int writeQuorum = operation.writeQuorum() > 0 ? operation.writeQuorum() : namespace.writeQuorum();
-        return namespace.checksAllReplicasOnRetry() && namespace.checksAllReplicasOnRetry(writeQuorum) && !received.hasForgotten();
+        return namespace.checksAllReplicasOnRetry()
+                && namespace.checksAllReplicasOnRetry(writeQuorum)
+                && !received.hasForgotten();
     }
 }

@@ -33,6 +33,7 @@ public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, bool
     ///
     /// @param replicas N, the number of replicas
     public int witnesses(int replicas) {
-        return Quorums.intersecting(replicas, Math.min(Math.min(readQuorum, Quorums.majorityOf(replicas)), writeQuorum));
+        return Quorums.intersecting(
+                replicas, Math.min(Math.min(readQuorum, Quorums.majorityOf(replicas)), writeQuorum));
     }
 }

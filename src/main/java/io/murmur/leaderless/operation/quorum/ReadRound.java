@@ -234,6 +234,7 @@ public final class ReadRound {
     }
 
     private static boolean knowsAllOf(StoredObject object, StoredObject replicaObject) {
-        return replicaObject.siblings().stream().allMatch(sibling -> object.context().covers(sibling.dot()));
+        return replicaObject.siblings().stream()
+                .allMatch(sibling -> object.context().covers(sibling.dot()));
     }
 }

@@ -94,8 +94,8 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     }
 
     /// Returns whether this node may coordinate the operation. It may not if it is not a replica, or if its replica
-    /// does not serve requests. A replica does not serve requests after it has lost data, or before the start of its
-    /// node is confirmed.
+    /// does not serve requests. A replica does not serve requests after it has lost data, or before the start of
+    /// its node is confirmed.
     public boolean mayCoordinate(Target target) {
         NodeId self = cluster.self();
         return target.replicas().contains(self) && !self.equals(target.voters().joining()) && cluster.isReachable(self);

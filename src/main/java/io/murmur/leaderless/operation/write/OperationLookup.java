@@ -13,8 +13,8 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
+import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Tally;
 import io.murmur.machine.dialogue.Voters;
 
@@ -73,8 +73,8 @@ public final class OperationLookup implements WritePhase {
     /// Returns whether the replies decide the lookup.
     ///
     /// A replica that may have forgotten the operation does not count, but the other replicas can still decide.
-    /// Otherwise a single node could block retries for an hour, if it lost its data while its clock was ahead (found
-    /// by simulation).
+    /// Otherwise a single node could block retries for an hour, if it lost its data while its clock was ahead
+    /// (found by simulation).
     private boolean isComplete() {
         return seen ? poll.agreed() >= needed : isNew() || mayBeForgotten();
     }

@@ -10,8 +10,8 @@ public record PreviousAttempt(OperationId operation, StoredObject object) {
 
     /// Returns whether the object still has siblings that the write should have superseded.
     ///
-    /// An expiry does not count if it applies to a value that the key still holds. If that value is gone, the expiry
-    /// was set before this operation, or for a value that this operation has superseded.
+    /// An expiry does not count if it applies to a value that the key still holds. If that value is gone, the
+    /// expiry was set before this operation, or for a value that this operation has superseded.
     public boolean hasSiblingsToSupersede() {
         return object.siblings().stream().filter(sibling -> !sibling.isExpiry()).count() > 1
                 || (holdsOwnEvent() && object.siblings().stream().anyMatch(this::isOrphanedExpiry));
@@ -26,8 +26,9 @@ public record PreviousAttempt(OperationId operation, StoredObject object) {
     /// Returns whether the retry may create the superseding event that the earlier attempt did not create.
     ///
     /// That is safe only while the write's own event is still a sibling. If another event has superseded it and has
-    /// siblings of its own, it is unknown whether the write should have superseded those siblings. A new event could
-    /// then hide a later write. The same risk exists for elements and increments that were added in the meantime.
+    /// siblings of its own, it is unknown whether the write should have superseded those siblings. A new event
+    /// could then hide a later write. The same risk exists for elements and increments that were added in the
+    /// meantime.
     public boolean mayBeFinished() {
         return holdsOwnEvent() && object.siblings().stream().noneMatch(sibling -> sibling.amount() != null);
     }

@@ -9,8 +9,8 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
-import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
+import io.murmur.machine.dialogue.RetryPolicy;
 import org.jspecify.annotations.Nullable;
 
 /// The phase of a write that verifies a refusal of the local replica, such as "not a number". Such a refusal depends

@@ -13,9 +13,9 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Correlations;
-import io.murmur.machine.dialogue.RetryPolicy;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.Quorums;
+import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
 
 /// Restores the rows of one key from the other replicas.

@@ -76,7 +76,7 @@ public record KeyCounts(List<Long> byDatabase) {
         } while (in.remaining() > 0);
         if (counts.size() > Key.DATABASES) {
             throw new MalformedBytes("the message has key counts for " + counts.size()
-            + " databases, but there are only " + Key.DATABASES);
+                    + " databases, but there are only " + Key.DATABASES);
         }
         return new KeyCounts(counts);
     }

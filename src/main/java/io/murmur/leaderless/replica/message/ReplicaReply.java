@@ -80,9 +80,9 @@ public sealed interface ReplicaReply extends Message {
     ///
     /// @param beyond the replica's state of the key if it holds siblings that the request's context did not cover,
     ///     and otherwise [StoredObject#ABSENT]. It includes the whole context, not only the dots of those siblings.
-    ///     An event that supersedes a sibling must also supersede all events that the sibling had superseded, or they
-    ///     would reappear. The siblings themselves are included only if the sender needs them, for example after an
-    ///     increment, or if this replica knows more about a changed element
+    ///     An event that supersedes a sibling must also supersede all events that the sibling had superseded, or
+    ///     they would reappear. The siblings themselves are included only if the sender needs them, for example
+    ///     after an increment, or if this replica knows more about a changed element
     record Stored(long correlation, StoredObject beyond) implements ReplicaReply {
 
         /// Creates the acknowledgement of a replica that holds nothing beyond the request's object.
@@ -93,10 +93,10 @@ public sealed interface ReplicaReply extends Message {
 
     /// A replica's vote on a [ReplicaRequest.PurgeVote] or a [ReplicaRequest.VoidVote].
     ///
-    /// @param agrees whether the replica agrees. For a purge, it has exactly that object, synced to disk. For a void,
-    ///     it has none of the events
-    /// @param incarnations a digest of the incarnations of all replicas, as the voter knows them. A vote from before
-    ///     a data directory lost data must not be counted together with a vote from after the loss
+    /// @param agrees whether the replica agrees. For a purge, it has exactly that object, synced to disk. For a
+    ///     void, it has none of the events
+    /// @param incarnations a digest of the incarnations of all replicas, as the voter knows them. A vote from
+    ///     before a data directory lost data must not be counted together with a vote from after the loss
     record PurgeVoted(long correlation, boolean agrees, long incarnations) implements ReplicaReply {}
 
     /// The key's whole object, or [StoredObject#ABSENT] if the replica does not know the key.
@@ -110,8 +110,8 @@ public sealed interface ReplicaReply extends Message {
 
     /// One page of index rows, in the order of their hashes.
     ///
-    /// @param nextHash the hash at which the next page starts, which is greater than the hashes of all rows. It is 0
-    ///     if this is the last page
+    /// @param nextHash the hash at which the next page starts, which is greater than the hashes of all rows. It is
+    ///     0 if this is the last page
     /// @param last whether this is the last page
     record RowsListed(long correlation, List<ListedRow> rows, long nextHash, boolean last) implements OfScan {
         public RowsListed {

@@ -32,8 +32,8 @@ public sealed interface ReplicaRequest extends Message {
 
     /// Asks the replica to create the event of a write. Only a coordinator on the same node sends this request.
     ///
-    /// @param past the events that the client has seen, which the write supersedes. Null for a plain `SET` or `DEL`,
-    ///     which supersedes all events that this replica holds
+    /// @param past the events that the client has seen, which the write supersedes. Null for a plain `SET` or
+    ///     `DEL`, which supersedes all events that this replica holds
     record CreateEvent(
             Routing routing,
             Key key,
@@ -49,8 +49,8 @@ public sealed interface ReplicaRequest extends Message {
 
     /// Asks the replica to merge an object, either to replicate a write or to repair the replica.
     ///
-    /// @param applied the dots to add to the replica's clock: the new dot and the dots that it superseded. Empty for
-    ///     a repair
+    /// @param applied the dots to add to the replica's clock: the new dot and the dots that it superseded. Empty
+    ///     for a repair
     /// @param askedAt the replica's purge epoch at the time when its node asked for `object`, or [#UNASKED]. This
     ///     field is not sent to other nodes, because only the node itself knows what it has asked for
     record Merge(Routing routing, Key key, StoredObject object, List<Dot> applied, long askedAt) implements KeyChange {
@@ -114,8 +114,8 @@ public sealed interface ReplicaRequest extends Message {
     /// Asks the replica to replace a damaged row. Only the replica's own node sends this request.
     ///
     /// @param object the merged object of enough other replicas to contain every acknowledged write
-    /// @param isAll whether all other replicas were asked, and no write that was in flight when the damage was found
-    ///     can still be acknowledged. An event that none of them has is then lost
+    /// @param isAll whether all other replicas were asked, and no write that was in flight when the damage was
+    ///     found can still be acknowledged. An event that none of them has is then lost
     record Restore(Routing routing, Key key, StoredObject object, boolean isAll) implements KeyChange {}
 
     /// Asks the replica to confirm that `actor` creates no more events, and that the replica has none of its events
@@ -141,7 +141,8 @@ public sealed interface ReplicaRequest extends Message {
     /// Asks for a page of index rows, including tombstones. The rows are sorted by their unsigned hash, starting at
     /// `fromHash`.
     ///
-    /// @param limit the maximum number of rows with a visible value. The total number of rows may be 16 times as high
+    /// @param limit the maximum number of rows with a visible value. The total number of rows may be 16 times as
+    ///     high
     /// @param wallMillis the time that decides whether a value has expired
     /// @param database the database whose keys are listed
     record ListRows(Routing routing, long fromHash, int limit, long wallMillis, int database) implements Query {}

@@ -79,7 +79,8 @@ public final class Effect {
     /// Returns whether the change expired immediately, because of an expiry event that the coordinator's replica had
     /// not received.
     public boolean hasExpiredAtOnce() {
-        return known.siblings().stream().anyMatch(sibling -> containsChange(sibling) && known.expiryTimeOf(sibling) <= wallMillis);
+        return known.siblings().stream()
+                .anyMatch(sibling -> containsChange(sibling) && known.expiryTimeOf(sibling) <= wallMillis);
     }
 
     /// Returns whether a second round must execute the change again on the merged state.
@@ -90,7 +91,8 @@ public final class Effect {
     /// Returns whether the key has another type, according to events that the coordinator's replica had not received.
     public boolean isOfWrongType(ConflictRule rule) {
         return beyond.isKnown()
-                && change.hasWrongType(knownWithout(sibling -> containsChange(sibling) || isLater(sibling)), rule, wallMillis);
+                && change.hasWrongType(
+                        knownWithout(sibling -> containsChange(sibling) || isLater(sibling)), rule, wallMillis);
     }
 
     /// Returns the number for the client's reply after the first round.
@@ -139,12 +141,14 @@ public final class Effect {
 
     /// Returns whether `other` precedes this change in the order of concurrent writers ([Sibling#compareAsWriters]).
     public boolean isEarlier(Sibling other) {
-        return object.siblings().stream().anyMatch(own -> containsChange(own) && Sibling.compareAsWriters(other, own) < 0);
+        return object.siblings().stream()
+                .anyMatch(own -> containsChange(own) && Sibling.compareAsWriters(other, own) < 0);
     }
 
     /// Returns whether one of the siblings that `selector` selects has expired according to the merged state.
     public boolean hasExpired(Predicate<Sibling> selector) {
-        return object.siblings().stream().anyMatch(sibling -> selector.test(sibling) && known.expiryTimeOf(sibling) <= wallMillis);
+        return object.siblings().stream()
+                .anyMatch(sibling -> selector.test(sibling) && known.expiryTimeOf(sibling) <= wallMillis);
     }
 
     /// Returns the state before the change. Concurrent changes that see each other are ordered by timestamp, so the

@@ -104,8 +104,8 @@ public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange {
     }
 
     /// Returns whether the reply reports what the write changed, and so depends on the order of writes. Concurrent
-    /// writes of this kind must be executed one after the other. For example, the first of two `DEL` commands counts
-    /// the key, and the second does not.
+    /// writes of this kind must be executed one after the other. For example, the first of two `DEL` commands
+    /// counts the key, and the second does not.
     default boolean replyDependsOnOrder() {
         return !(this instanceof Set || this instanceof Expire);
     }

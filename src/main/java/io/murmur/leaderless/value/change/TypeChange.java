@@ -30,8 +30,8 @@ public non-sealed interface TypeChange extends Mutation {
     }
 
     /// Returns whether a second round must execute the change again on the combined state. That is necessary if other
-    /// replicas hold events that the change should have superseded, or if they know that data on which it builds has
-    /// expired.
+    /// replicas hold events that the change should have superseded, or if they know that data on which it builds
+    /// has expired.
     default boolean isIncomplete(Effect effect) {
         return false;
     }

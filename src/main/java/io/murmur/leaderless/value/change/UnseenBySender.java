@@ -22,10 +22,11 @@ public final class UnseenBySender {
     /// Returns the part of the replica's state that the sender needs, or an empty object if the sender's context
     /// covers all siblings.
     ///
-    /// Normally the sender needs only the causal history, which it may have to supersede. There are three exceptions:
+    /// Normally the sender needs only the causal history, which it may have to supersede. There are three
+    /// exceptions:
     ///
-    /// - After an increment of the key or an addition to a HyperLogLog, the sender needs the whole object. The change
-    ///   may have expired with the rest of the key, and its reply depends on the earlier contents.
+    /// - After an increment of the key or an addition to a HyperLogLog, the sender needs the whole object. The
+    ///   change may have expired with the rest of the key, and its reply depends on the earlier contents.
     /// - After a delete, the sender needs the whole object to count the deleted values.
     /// - After a change of elements, the sender needs the whole object if the replica has unseen events of the same
     ///   elements, an expiry of the whole key, or a value of another type. Otherwise the sender needs nothing.

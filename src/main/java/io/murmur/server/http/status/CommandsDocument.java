@@ -29,7 +29,8 @@ public record CommandsDocument(
     ///
     /// @param at the time of the reply, in ISO 8601
     /// @param words the command name and its arguments
-    /// @param longestStep the step that took longest, such as "majority at murmur-2"; null if no steps were recorded
+    /// @param longestStep the step that took longest, such as "majority at murmur-2"; null if no steps were
+    ///     recorded
     public record SlowCommand(
             String at,
             List<String> words,

@@ -139,18 +139,18 @@ public record Explanation(
     ///
     /// @param owner the name of the replica's node
     /// @param state `current`, `behind` (the replica lacks an event that another replica holds), `absent` or
-    ///     `unreadable`. In `raft` and `paxos` namespaces, `different` takes the place of `behind`. A `raft` replica
-    ///     can also be `newer` or `older`.
+    ///     `unreadable`. In `raft` and `paxos` namespaces, `different` takes the place of `behind`. A `raft`
+    ///     replica can also be `newer` or `older`.
     /// @param digest the digest of the replica's object; empty if it has none
     /// @param knows the last event of each writer that the object's context covers
     /// @param lost the events that the replica has applied but that are missing from its object. If there are many,
     ///     the last entry gives the number of those that are not listed.
-    /// @param eventsApplied the number of events that the replica has applied in the whole partition; for `raft`, the
-    ///     index of the last applied log entry
+    /// @param eventsApplied the number of events that the replica has applied in the whole partition; for `raft`,
+    ///     the index of the last applied log entry
     /// @param came how the object reached this replica: `written`, `sent`, `brought`, `fetched` or `restored` (see
     ///     [io.murmur.leaderless.replica.event.Provenance.Way]); null if this was not recorded
-    /// @param cameAt when the object reached this replica, by the replica's clock, in ISO 8601; null if this was not
-    ///     recorded
+    /// @param cameAt when the object reached this replica, by the replica's clock, in ISO 8601; null if this was
+    ///     not recorded
     public record Replica(
             String owner,
             String state,

@@ -168,14 +168,14 @@ public record NodeStatus(
 
     /// The availability of the replicas of all partitions.
     ///
-    /// A replica is available if its node is reachable and has not lost data. For the node that returned this status,
-    /// being ready takes the place of being reachable.
+    /// A replica is available if its node is reachable and has not lost data. For the node that returned this
+    /// status, being ready takes the place of being reachable.
     ///
     /// @param owned the number of partitions that have a replica on this node
     /// @param ownedFirst the number of partitions whose first replica is on this node
     /// @param byOwnersAvailable for each number of available replicas, how many partitions have that number
-    /// @param withLostReplica the number of partitions with a replica on a node that was declared lost; null if there
-    ///     are none
+    /// @param withLostReplica the number of partitions with a replica on a node that was declared lost; null if
+    ///     there are none
     /// @param each every partition; null unless the request asked for the list
     public record Partitions(
             int owned,
@@ -235,8 +235,8 @@ public record NodeStatus(
     ///
     /// @param leadSeconds how far this clock is ahead of the others; negative if it is behind
     /// @param guardSeconds the difference at which the node refuses to create writes
-    /// @param unsureSeconds the delay that is added to expiry because it is unclear which clock is right; null if the
-    ///     clocks differ by less than `guardSeconds`
+    /// @param unsureSeconds the delay that is added to expiry because it is unclear which clock is right; null if
+    ///     the clocks differ by less than `guardSeconds`
     public record Clock(
             double leadSeconds,
             double guardSeconds,
@@ -263,9 +263,10 @@ public record NodeStatus(
     ///
     /// @param agreementAgeSeconds the time since this node last held the same data as a peer; the maximum over all
     ///     peers and partitions
-    /// @param behindSeconds the age of the oldest `passive` write that another replica has not fetched; 0 if there is
-    ///     none
-    /// @param scrubAgeSeconds the time since all rows of a partition were last read; the maximum over all partitions
+    /// @param behindSeconds the age of the oldest `passive` write that another replica has not fetched; 0 if there
+    ///     is none
+    /// @param scrubAgeSeconds the time since all rows of a partition were last read; the maximum over all
+    ///     partitions
     /// @param flaws the number of times that a damaged row or segment was read
     public record Integrity(double agreementAgeSeconds, double behindSeconds, double scrubAgeSeconds, long flaws) {}
 
@@ -275,8 +276,8 @@ public record NodeStatus(
     /// @param fetching the number of those partitions that are incomplete on this node, and are fetching rows from
     ///     other replicas
     /// @param leads the number of partitions that this node believes it leads, by namespace
-    /// @param leaders for each namespace, the number of local replicas that follow each leader, by the leader's node
-    ///     id; null if the node runs an older release
+    /// @param leaders for each namespace, the number of local replicas that follow each leader, by the leader's
+    ///     node id; null if the node runs an older release
     public record ConsensusPartitions(
             int partitions,
             int fetching,

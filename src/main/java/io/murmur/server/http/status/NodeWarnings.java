@@ -46,8 +46,9 @@ public final class NodeWarnings {
 
     private void handoff(NodeStatus status) {
         if (status.keys().kept() > 0) {
-            found.add(status.node().name() + " keeps " + status.keys().kept() + " keys for replicas that it could not reach; it hands them off when enough of those"
- + " replicas are reachable again");
+            found.add(status.node().name() + " keeps " + status.keys().kept()
+                    + " keys for replicas that it could not reach; it hands them off when enough of those"
+                    + " replicas are reachable again");
         }
     }
 
@@ -92,7 +93,7 @@ public final class NodeWarnings {
         NodeStatus.Integrity integrity = status.integrity();
         if (integrity != null && integrity.flaws() > 0) {
             found.add(status.node().name() + " has read corrupt rows " + integrity.flaws()
-            + " times since it started; murmur verify lists them");
+                    + " times since it started; murmur verify lists them");
         }
         if (integrity != null && integrity.behindSeconds() > LAG_WARNING_SECONDS) {
             found.add("other replicas have not fetched passive writes of "

@@ -35,8 +35,8 @@ public record OutageDocument(int format, String node, String cluster, String at,
     /// @param objects the number of objects that this node fetched from the other node afterwards, until both held
     ///     the same data
     /// @param bytes the total size of those objects
-    /// @param agreedSeconds the time from the end of the outage until this node had all data of the other node; null
-    ///     if that has not happened yet, or did not happen before the next outage or restart
+    /// @param agreedSeconds the time from the end of the outage until this node had all data of the other node;
+    ///     null if that has not happened yet, or did not happen before the next outage or restart
     /// @param conflicts the number of keys that were written on both sides
     /// @param keys the first of those keys; empty if the document contains only counters
     public record PeerOutage(

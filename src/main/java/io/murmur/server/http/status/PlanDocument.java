@@ -55,7 +55,8 @@ public record PlanDocument(
     /// @param refusal the reason why the draft cannot be committed now; null if it can
     /// @param moves the number of replicas that would be copied or dropped
     /// @param bytes the estimated number of bytes to copy
-    /// @param measured whether `bytesPerSecond` was measured in earlier moves. Otherwise it is the configured limit.
+    /// @param measured whether `bytesPerSecond` was measured in earlier moves. Otherwise it is the configured
+    ///     limit.
     /// @param copiesNow the smallest number of reachable replicas that any partition has. During the moves, that
     ///     number never falls below the smaller of `copiesNow` and `copiesAfter`.
     public record Draft(

@@ -109,7 +109,8 @@ public final class AdminCommands {
     /// `CLUSTER` commands to find out whether the server is a cluster.
     private void registerClusterErrors(CommandRegistry registry) {
         for (CommandFacts facts : table.all()) {
-            boolean isClusterCommand = facts.name().startsWith("CLUSTER ") || CLUSTER_ONLY_COMMANDS.contains(facts.name());
+            boolean isClusterCommand =
+                    facts.name().startsWith("CLUSTER ") || CLUSTER_ONLY_COMMANDS.contains(facts.name());
             if (facts.isServed() && isClusterCommand) {
                 registry.serve(facts.name(), call -> call.answer(NO_CLUSTER));
             }

@@ -160,7 +160,8 @@ final class ClientCommands {
         } else if (request.is(2, "OFF")) {
             call.session().setReplyMode(ReplyMode.OFF);
         } else if (request.is(2, "SKIP")) {
-            call.session().setReplyMode(call.session().replyMode() == ReplyMode.OFF ? ReplyMode.OFF : ReplyMode.SKIP_NEXT);
+            call.session()
+                    .setReplyMode(call.session().replyMode() == ReplyMode.OFF ? ReplyMode.OFF : ReplyMode.SKIP_NEXT);
         } else {
             call.answer(SYNTAX_ERROR);
             return;

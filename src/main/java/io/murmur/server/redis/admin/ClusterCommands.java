@@ -23,8 +23,8 @@ final class ClusterCommands {
     }
 
     /// Implements `CLUSTER SLOTS`. The reply describes each node with three elements: address, port and id. Redis 7
-    /// adds a fourth element for further addresses. Murmur omits it, because its nodes have no further addresses and
-    /// older clients reject the longer list.
+    /// adds a fourth element for further addresses. Murmur omits it, because its nodes have no further addresses
+    /// and older clients reject the longer list.
     void slots(Call call) {
         List<Reply> ranges = new ArrayList<>();
         for (SlotRange range : cluster.readBy(call.session().mapReader()).ranges()) {

@@ -11,8 +11,8 @@ import io.murmur.server.redis.command.Call;
 final class ConnectionCommands {
 
     private static final Reply PONG = new Reply.Simple("PONG");
-    private static final Reply SELECT_IN_CLUSTER_MODE = Reply.error(
-            "SELECT is not allowed in cluster mode: this port has only database 0, as in Redis Cluster");
+    private static final Reply SELECT_IN_CLUSTER_MODE =
+            Reply.error("SELECT is not allowed in cluster mode: this port has only database 0, as in Redis Cluster");
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
 
     private final ServerFacts server;
@@ -26,8 +26,8 @@ final class ConnectionCommands {
         if (request.size() > 2) {
             call.answer(Reply.error("wrong number of arguments for 'ping' command"));
         } else if (call.session().isInSubscriberMode()) {
-            call.answer(Reply.array(
-                    Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.at(1)) : Reply.bulk("")));
+            call.answer(
+                    Reply.array(Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.at(1)) : Reply.bulk("")));
         } else {
             call.answer(request.size() == 2 ? Reply.bulk(request.at(1)) : PONG);
         }

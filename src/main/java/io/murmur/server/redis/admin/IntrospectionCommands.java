@@ -28,14 +28,12 @@ final class IntrospectionCommands {
 
     IntrospectionCommands(CommandTable table) {
         this.table = table;
-        this.all =
-                new Reply.Array(table.commands().stream().map(this::describe).toList());
+        this.all = new Reply.Array(table.commands().stream().map(this::describe).toList());
         this.allDocs = docsOf(table.served());
     }
 
     private static Reply flags(String... words) {
-        return new Reply.Set(
-                Stream.of(words).<Reply>map(Reply.Simple::new).toList());
+        return new Reply.Set(Stream.of(words).<Reply>map(Reply.Simple::new).toList());
     }
 
     void all(Call call) {

@@ -25,7 +25,7 @@ final class ServerCommands {
     private static final Reply ONLY_EVENTS = new Reply.Failure(
             "NOTSUPPORTED",
             "CONFIG SET supports only " + EVENTS
-            + ". Change other settings in the node's configuration file or with bin/murmur.");
+                    + ". Change other settings in the node's configuration file or with bin/murmur.");
 
     private final ServerFacts server;
     private final Map<String, Supplier<String>> settings = new LinkedHashMap<>();

@@ -5,9 +5,9 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.tracking.Reader;
@@ -121,9 +121,11 @@ public final class TrackingCommands {
         require(
                 before == null || before.mode() == mode || before.mode() == Mode.DEFAULT || mode == Mode.DEFAULT,
                 "You can't switch OPTIN/OPTOUT mode" + SWITCH_OFF_FIRST);
-        List<Value> prefixes =
-                isBroadcast ? mergePrefixes(before == null ? List.of() : before.prefixes(), parsed.prefixes) : List.of();
-        return new TrackingOptions(mode, parsed.target == null ? 0 : parsed.target.id(), parsed.skipsOwnWrites, prefixes);
+        List<Value> prefixes = isBroadcast
+                ? mergePrefixes(before == null ? List.of() : before.prefixes(), parsed.prefixes)
+                : List.of();
+        return new TrackingOptions(
+                mode, parsed.target == null ? 0 : parsed.target.id(), parsed.skipsOwnWrites, prefixes);
     }
 
     /// Returns the existing and the added prefixes together, after checking their size and that none overlap. If no
@@ -137,7 +139,7 @@ public final class TrackingCommands {
         require(
                 bytes <= PREFIX_BYTES_MAX,
                 "the prefixes of a connection are limited to " + PREFIX_BYTES_MAX
-                + " bytes; each prefix counts as its length plus " + PREFIX_OVERHEAD_BYTES);
+                        + " bytes; each prefix counts as its length plus " + PREFIX_OVERHEAD_BYTES);
         for (int i = 0; i < added.size(); i++) {
             requireNoOverlap(added.get(i), existing, "an existing");
             requireNoOverlap(added.get(i), added.subList(i + 1, added.size()), "another provided");

@@ -1,9 +1,9 @@
 package io.murmur.server.redis.backup;
 
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.FailureReplies;

@@ -32,7 +32,8 @@ public final class WrittenEvents {
         if (outcome instanceof Outcome.Written done && operation instanceof ClientOperation.OfKey ofKey) {
             int partition = partitions.of(ofKey.key());
             written.accumulateAndGet(partition, done.past().context(), VersionVector::merge);
-            connection.recordWrite(partition, namespaces.current().of(ofKey.key()).synced());
+            connection.recordWrite(
+                    partition, namespaces.current().of(ofKey.key()).synced());
         }
     }
 

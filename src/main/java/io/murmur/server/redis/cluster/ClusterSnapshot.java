@@ -30,7 +30,7 @@ public record ClusterSnapshot(
         }
         if (replicas.size() != partitions.count()) {
             throw new IllegalArgumentException(
-            "there are " + replicas.size() + " lists of replicas for " + partitions.count() + " partitions");
+                    "there are " + replicas.size() + " lists of replicas for " + partitions.count() + " partitions");
         }
     }
 

@@ -117,8 +117,9 @@ final class OldMaps {
     synchronized ShownCluster forListing(MapReader reader) {
         BitSet missed = missedBy(reader);
         long since = since(reader);
-        boolean hasMoved =
-                movedNanos != null && movedNanos - since > 0 && nanos.getAsLong() - movedNanos < SCAN_DURATION_MAX_NANOS;
+        boolean hasMoved = movedNanos != null
+                && movedNanos - since > 0
+                && nanos.getAsLong() - movedNanos < SCAN_DURATION_MAX_NANOS;
         if (hasMoved) {
             past.values().stream().filter(map -> map.endedNanos() - since > 0).forEach(map -> missed.or(map.own()));
         }

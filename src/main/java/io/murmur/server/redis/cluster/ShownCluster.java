@@ -183,8 +183,8 @@ public final class ShownCluster {
     }
 
     /// Returns whether clients of this port expect the keys of `partition` at this node. On the plain port that is
-    /// always true. On the cluster port it is true if the partition is assigned to this node, or if this node covers
-    /// it for a client with an outdated map.
+    /// always true. On the cluster port it is true if the partition is assigned to this node, or if this node
+    /// covers it for a client with an outdated map.
     public boolean isMine(int partition) {
         return mode == ServerMode.STANDALONE || masters.get(partition).self() || covered.get(partition);
     }

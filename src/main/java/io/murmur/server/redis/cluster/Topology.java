@@ -25,8 +25,8 @@ public record Topology(
     ///
     /// @param plainPort the member's plain port; 0 if it is unknown or the member has none
     /// @param zone the member's zone; empty if it has none
-    /// @param isServing whether, at its last heartbeat, the member was ready, not stopping, and not cut off from the
-    ///     cluster
+    /// @param isServing whether, at its last heartbeat, the member was ready, not stopping, and not cut off from
+    ///     the cluster
     public record Member(ClusterNode node, int plainPort, String zone, boolean isServing) {
 
         /// Returns whether clients of the plain port may be directed to this member.
@@ -42,7 +42,7 @@ public record Topology(
 
     /// A namespace with its Raft groups.
     ///
-    /// @param candidates for each group, the nodes that may be its leader. The known leader comes first, followed by
-    ///     the voters in the order in which they start elections. The list is empty for other protocols
+    /// @param candidates for each group, the nodes that may be its leader. The known leader comes first, followed
+    ///     by the voters in the order in which they start elections. The list is empty for other protocols
     public record Groups(Namespace namespace, List<List<NodeId>> candidates) {}
 }

@@ -70,8 +70,8 @@ public final class CommandRegistry {
     /// @param facts the command's row of `commands.txt`; null if there is no command to execute, as for an invalid
     ///     request
     /// @param shownName the command name for `CLIENT LIST`
-    /// @param waitsForEarlier whether all earlier commands of the connection must have their replies before this one
-    ///     starts
+    /// @param waitsForEarlier whether all earlier commands of the connection must have their replies before this
+    ///     one starts
     /// @param isQueued whether, in an open transaction, the command gets the reply `QUEUED` and is not executed
     ///     before `EXEC`
     public record Entry(
@@ -142,7 +142,9 @@ public final class CommandRegistry {
             throw new IllegalArgumentException("commands.txt does not list " + name + " as served");
         }
         Entry entry = new Entry(facts, facts.displayName(), handler, waitsForEarlier, isQueued);
-        served.put(name, new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty()));
+        served.put(
+                name,
+                new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty()));
         return this;
     }
 
@@ -319,8 +321,8 @@ public final class CommandRegistry {
     }
 
     /// Returns whether a request looks like a line of HTTP. A web page can make a browser send an HTTP request to a
-    /// port on the user's machine. The first line would only be an unknown command, but the body might contain valid
-    /// commands. So such a connection is closed.
+    /// port on the user's machine. The first line would only be an unknown command, but the body might contain
+    /// valid commands. So such a connection is closed.
     private static boolean isHttp(Request request) {
         return request.is(0, "POST") || request.is(0, "Host:");
     }

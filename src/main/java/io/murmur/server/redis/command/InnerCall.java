@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param requestForGroup the request to send to the Raft or Paxos group of the command's keys, if they have one
 /// @param toOuterReply builds the outer reply from the inner reply
-public record InnerCall(Call outer, Request request, Request requestForGroup, BiFunction<Reply, Call, Reply> toOuterReply)
+public record InnerCall(
+        Call outer, Request request, Request requestForGroup, BiFunction<Reply, Call, Reply> toOuterReply)
         implements Call {
 
     @Override

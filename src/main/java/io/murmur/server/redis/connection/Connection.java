@@ -49,8 +49,8 @@ final class Connection implements Subscriber.Outlet {
         /// Commands are read and executed.
         OPEN,
         /// No more commands are read, but pending commands still get their replies. This phase begins when the server
-        /// stops, when the client sends `QUIT` or invalid RESP, or when the client has closed its side and all its
-        /// input is read.
+        /// stops, when the client sends `QUIT` or invalid RESP, or when the client has closed its side and all
+        /// its input is read.
         DRAINING,
         /// The last reply is written. The channel closes once that reply is flushed.
         CLOSING,
@@ -87,7 +87,11 @@ final class Connection implements Subscriber.Outlet {
     /// The expected memory of the next outcome: the largest recent outcome, decaying slowly.
     private long expectedWeight;
 
-    Connection(ConnectionDependencies dependencies, CommandRegistry registry, Session session, ChannelHandlerContext context) {
+    Connection(
+            ConnectionDependencies dependencies,
+            CommandRegistry registry,
+            Session session,
+            ChannelHandlerContext context) {
         this.dependencies = dependencies;
         this.registry = registry;
         this.limits = dependencies.limits();
@@ -162,8 +166,8 @@ final class Connection implements Subscriber.Outlet {
     /// Passes the outcome of a leaderless operation to its command, and updates the statistics.
     ///
     /// An outcome that exceeds the memory limits is replaced by `OVERLOADED`. The outcomes of one command must stay
-    /// within the connection's hard limit. All commands together may exceed that limit only if the shared budget has
-    /// capacity.
+    /// within the connection's hard limit. All commands together may exceed that limit only if the shared budget
+    /// has capacity.
     private void deliver(PendingOperation operation, Outcome outcome) {
         long weight = OutcomeWeight.of(outcome);
         expectedWeight = Math.max(weight, expectedWeight - expectedWeight / 16);
@@ -305,8 +309,8 @@ final class Connection implements Subscriber.Outlet {
     }
 
     /// Returns whether the limits allow an operation to start. While memory is short or too many operations are in
-    /// flight, only the operations of the oldest command may start. The reply to that command is written first, which
-    /// frees memory.
+    /// flight, only the operations of the oldest command may start. The reply to that command is written first,
+    /// which frees memory.
     private boolean mayStart(PendingOperation operation) {
         boolean hasMemory = heldBytes + order.inFlight() * expectedWeight < limits.memoryBytesSoft();
         return (hasMemory && !dependencies.budget().isBusy()) || operation.command() == commands.peek();
@@ -438,7 +442,7 @@ final class Connection implements Subscriber.Outlet {
     private void closeAsLargest() {
         try {
             loop.run(() -> disconnect("the memory limit for all connections was reached, and this one used the most: "
-            + share.bytes() + " bytes of requests and replies"));
+                    + share.bytes() + " bytes of requests and replies"));
         } catch (RejectedExecutionException _) {
             LOG.debug("The server has stopped and has already closed the connection of {}", session.remote());
         }

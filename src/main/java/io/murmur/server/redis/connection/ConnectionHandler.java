@@ -53,7 +53,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     @Override
     public void channelActive(ChannelHandlerContext active) {
         context = active;
-        Session session = dependencies.sessions()
+        Session session = dependencies
+                .sessions()
                 .open(
                         formatAddress(active.channel().remoteAddress()),
                         formatAddress(active.channel().localAddress()),

@@ -130,7 +130,9 @@ final class InputBuffer {
             decoder.refuse(RequestDecoder.tooLarge(length, RequestDecoder.LARGE_BYTES));
             return;
         }
-        LargeArguments.Reservation reservation = currentReservation == null ? large.newReservation(() -> loop.execute(this::onReservationGranted)) : currentReservation;
+        LargeArguments.Reservation reservation = currentReservation == null
+                ? large.newReservation(() -> loop.execute(this::onReservationGranted))
+                : currentReservation;
         currentReservation = reservation;
         if (reservation.reserve(length)) {
             accept(reservation);

@@ -92,7 +92,8 @@ public final class LargeArguments {
 
     /// Creates an empty reservation.
     ///
-    /// @param onGranted called when memory is granted after a wait. May be called from any thread, and must not block
+    /// @param onGranted called when memory is granted after a wait. May be called from any thread, and must not
+    ///     block
     Reservation newReservation(Runnable onGranted) {
         return new Reservation(onGranted);
     }

@@ -19,8 +19,8 @@ public final class MemoryBudget {
     /// A connection is closed in favour of another only if it holds more than this multiple of the other's memory.
     private static final int EVICTION_FACTOR = 2;
     /// The maximum number of operations in flight for all connections. The oldest command of each connection is
-    /// exempt. More operations would only queue up at the coordinators, and delay clients that send one command at a
-    /// time.
+    /// exempt. More operations would only queue up at the coordinators, and delay clients that send one command at
+    /// a time.
     private static final int OPERATIONS_MAX = 1024;
 
     private final AtomicInteger operations = new AtomicInteger();
@@ -58,8 +58,8 @@ public final class MemoryBudget {
         }
 
         /// Returns whether the connection may hold an outcome of `size` bytes. If the budget is exhausted, this
-        /// method closes a connection that holds much more memory, and returns true. If there is no such connection,
-        /// it returns false.
+        /// method closes a connection that holds much more memory, and returns true. If there is no such
+        /// connection, it returns false.
         boolean admits(long size) {
             if (size <= SMALL_BYTES || hasCapacityFor(size)) {
                 return true;

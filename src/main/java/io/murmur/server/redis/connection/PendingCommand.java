@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 final class PendingCommand implements Call {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingCommand.class);
-    private static final Reply INTERNAL_ERROR = Reply.error(
-            "internal error, see the log of the node. The command may or may not have been executed");
+    private static final Reply INTERNAL_ERROR =
+            Reply.error("internal error, see the log of the node. The command may or may not have been executed");
 
     /// Delays the empty page from [UnreadErrors], because the client will retry its request at once.
     private static final Executor PAUSE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);

@@ -30,7 +30,9 @@ final class UnreadErrors {
 
     /// Returns the empty page that replaces `reply`, or null if the client can be sent `reply` itself.
     static @Nullable Reply pageInsteadOf(Reply reply, Request request, Session session) {
-        if (session.isIntroduced() || !(reply instanceof Reply.Failure(var code, _)) || !TEMPORARY_ERRORS.contains(code)) {
+        if (session.isIntroduced()
+                || !(reply instanceof Reply.Failure(var code, _))
+                || !TEMPORARY_ERRORS.contains(code)) {
             return null;
         }
         boolean isElementScan = ELEMENT_SCANS.stream().anyMatch(name -> request.is(0, name));

@@ -1,9 +1,9 @@
 package io.murmur.server.redis.group;
 
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.engine.Sequenced;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.machine.Key;
@@ -14,8 +14,8 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
-import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;

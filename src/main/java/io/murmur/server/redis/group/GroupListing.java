@@ -2,11 +2,11 @@ package io.murmur.server.redis.group;
 
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.coordinator.OutcomeReceiver;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.snapshot.KeyPages;
-import io.murmur.consensus.group.caller.Served;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.leaderless.operation.message.ClientOperation;

@@ -10,10 +10,10 @@ import io.murmur.resp.CommandState;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.CommandRoute;
-import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
@@ -110,7 +110,9 @@ public final class GroupRouter implements CommandRoute {
             return PaxosCommands.entryOf(facts, keys, session, plan, sender);
         }
         GroupId group = plan.groupOf(first);
-        if (group != null && keys.stream().allMatch(key -> CrossGroupCommands.canCommitTogether(plan, group, plan.groupOf(key)))) {
+        if (group != null
+                && keys.stream()
+                        .allMatch(key -> CrossGroupCommands.canCommitTogether(plan, group, plan.groupOf(key)))) {
             return routeWithCommitProtocol(facts, request, group, session, plan);
         }
         Reply differentGroups = differentGroupsError(keys, group, plan);
@@ -231,8 +233,8 @@ public final class GroupRouter implements CommandRoute {
     }
 
     /// Applies the rules of Redis Cluster to a namespace that is spread over several groups: all keys must be in one
-    /// slot and one database. Keys that merely share a group are rejected too, so that the result does not depend on
-    /// the number of groups. Returns the error, or null if the command is allowed.
+    /// slot and one database. Keys that merely share a group are rejected too, so that the result does not depend
+    /// on the number of groups. Returns the error, or null if the command is allowed.
     private static @Nullable Reply crossSlotError(
             CommandFacts facts, Request request, List<Key> keys, Namespace namespace) {
         for (Key key : keys) {

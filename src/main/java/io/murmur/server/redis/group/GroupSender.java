@@ -1,11 +1,11 @@
 package io.murmur.server.redis.group;
 
 import io.murmur.access.rules.User;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
-import io.murmur.consensus.group.caller.Served;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -42,8 +42,7 @@ public final class GroupSender {
 
     private static final Reply OUTCOME_UNKNOWN = new Reply.Failure(
             "UNKNOWN",
-            "the command may or may not have been executed; read the key on this connection before you"
-            + " retry it");
+            "the command may or may not have been executed; read the key on this connection before you" + " retry it");
     /// Commands that can access keys that are not among their arguments. The group checks the user's permissions for
     /// those keys while it executes the command.
     private static final List<String> COMMANDS_WITH_UNDECLARED_KEYS =

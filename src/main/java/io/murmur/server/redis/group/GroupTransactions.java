@@ -3,18 +3,18 @@ package io.murmur.server.redis.group;
 import io.murmur.access.rules.Refusal;
 import io.murmur.access.rules.User;
 import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage.Watched;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.engine.Sequenced;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.Arguments;
+import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.WatchedKeys;
@@ -35,7 +35,7 @@ public final class GroupTransactions {
 
     private static final String UNWATCHABLE =
             "Transaction discarded, not executed: a watched key is in a namespace without"
-            + " protocol = raft, where changes to a key cannot be detected.";
+                    + " protocol = raft, where changes to a key cannot be detected.";
     private static final Reply PROTOCOL_CHANGED = new Reply.Failure(
             "EXECABORT", "Transaction discarded, not executed: the protocol of its namespace has changed.");
     private static final Reply WITHOUT_KEYS = new Reply.Failure(
@@ -80,7 +80,8 @@ public final class GroupTransactions {
         WatchedKeys before = session.watched();
         if (before.isUnwatchable()) {
             call.answer(new Reply.Failure(
-                    "CROSSSLOT", "this connection already watches a key that has no leader." + session.unwatchableHint()));
+                    "CROSSSLOT",
+                    "this connection already watches a key that has no leader." + session.unwatchableHint()));
             return;
         } else if (before.group() != null && areIncompatible(before.group(), group)) {
             call.answer(NamespaceErrors.crossSlot(sender.plan(), before.group(), group));
@@ -101,8 +102,8 @@ public final class GroupTransactions {
         }
         List<Reply> replies = new ArrayList<>();
         List<Watched> watched = new ArrayList<>();
-        byGroup.forEach((keyGroup, groupKeys) ->
-                sender.send(call, keyGroup, true, GroupSender.requestOf(call, GroupOperation.Watch.of(groupKeys)), reply -> {
+        byGroup.forEach((keyGroup, groupKeys) -> sender.send(
+                call, keyGroup, true, GroupSender.requestOf(call, GroupOperation.Watch.of(groupKeys)), reply -> {
                     for (int i = 0; reply instanceof Reply.Array(var versions) && i < groupKeys.size(); i++) {
                         watched.add(new Watched(groupKeys.get(i), ((Reply.Int) versions.get(i)).value()));
                     }
@@ -131,11 +132,11 @@ public final class GroupTransactions {
 
     /// Executes a transaction, unless a watched key has changed.
     ///
-    /// `call` is either `EXEC` or a `KV.ONCE` that wraps `EXEC` or `DISCARD`. With `KV.ONCE`, the group of the first
-    /// key stores the reply for retries. `KV.ONCE ... DISCARD` ends the operation without executing it.
+    /// `call` is either `EXEC` or a `KV.ONCE` that wraps `EXEC` or `DISCARD`. With `KV.ONCE`, the group of the
+    /// first key stores the reply for retries. `KV.ONCE ... DISCARD` ends the operation without executing it.
     ///
-    /// @param then receives the reply if the transaction was sent. If this method rejects the transaction, it replies
-    ///     to `call` directly
+    /// @param then receives the reply if the transaction was sent. If this method rejects the transaction, it
+    ///     replies to `call` directly
     void execute(Call call, Transaction transaction, WatchedKeys watched, Consumer<Reply> then) {
         if (watched.isUnwatchable()) {
             call.answer(unwatchableError(call.session()));
@@ -192,7 +193,12 @@ public final class GroupTransactions {
         if (operation instanceof GroupOperation.Transaction) {
             sender.sendWithFlushGuard(call, group, sent, settled);
         } else {
-            sender.send(call, group, operation instanceof CrossGroup crossGroupOperation && crossGroupOperation.isRead(), sent, settled);
+            sender.send(
+                    call,
+                    group,
+                    operation instanceof CrossGroup crossGroupOperation && crossGroupOperation.isRead(),
+                    sent,
+                    settled);
         }
     }
 
@@ -216,7 +222,9 @@ public final class GroupTransactions {
             // The namespace's commit setting may have changed since the commands were queued.
             CrossGroup crossGroupOperation = crossGroup.of(
                     transaction.commands(), watched.keys(), session.database(), plan.namespaceOf(group), plan);
-            if (crossGroupOperation == null || (crossGroupOperation.groups().size() > 1 && crossGroupOperation.protocol() == CommitProtocol.OFF)) {
+            if (crossGroupOperation == null
+                    || (crossGroupOperation.groups().size() > 1
+                            && crossGroupOperation.protocol() == CommitProtocol.OFF)) {
                 return null;
             } else if (crossGroupOperation.groups().size() > 1) {
                 return once == null ? crossGroupOperation : crossGroupOperation.asSequenced(once, group);

@@ -1,10 +1,10 @@
 package io.murmur.server.redis.group;
 
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.engine.keyspace.FlushPermit;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -29,7 +29,7 @@ final class GuardedFlush {
     private static final Reply OVERTAKEN = new Reply.Failure(
             "TRYAGAIN",
             "wait for the reply to a script that flushes a database before you send the next command;"
-            + " nothing was done");
+                    + " nothing was done");
 
     /// Sends a request to the group that received the first attempt.
     @FunctionalInterface

@@ -1,8 +1,8 @@
 package io.murmur.server.redis.group;
 
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Sequenced;
 import io.murmur.engine.keyspace.Aborted;

@@ -88,17 +88,17 @@ public final class TransactionCommands {
     }
 
     /// Returns the reply to a rejected `EXEC` in a database other than 0: an array with an error for each command.
-    /// After a single error, phpredis reconnects without selecting its database again. It would then use the keys of
-    /// other applications in database 0.
+    /// After a single error, phpredis reconnects without selecting its database again. It would then use the keys
+    /// of other applications in database 0.
     private static Reply eachRefused(Transaction open, Reply refusal) {
         return new Reply.Array(Collections.nCopies(open.queued(), refusal));
     }
 
     /// Handles `DISCARD`. It also succeeds after a rejected `EXEC`, although that has already discarded the commands.
     ///
-    /// The cluster client of phpredis sends `DISCARD` in that situation, and does not read an error reply to its end.
-    /// It would take the rest of the error as the reply to its next command, and from then on return the value of one
-    /// key for another.
+    /// The cluster client of phpredis sends `DISCARD` in that situation, and does not read an error reply to its
+    /// end. It would take the rest of the error as the reply to its next command, and from then on return the value
+    /// of one key for another.
     private static void discard(Call call) {
         Session session = call.session();
         boolean isDiscarded = session.transaction() != null || session.wasRefusedAtExec();

@@ -17,10 +17,10 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownCluster;
-import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.leaderless.data.DataDependencies;
+import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
@@ -220,7 +220,6 @@ final class Flush implements KeyWalk.Visitor {
 
     private Reply incompleteError(String reason) {
         return new Reply.Failure(
-                "UNKNOWN",
-                deleted + " keys were deleted, but others may remain; it is safe to retry (" + reason + ")");
+                "UNKNOWN", deleted + " keys were deleted, but others may remain; it is safe to retry (" + reason + ")");
     }
 }

@@ -2,11 +2,11 @@ package io.murmur.server.redis.keyspace;
 
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.commit.FlushCoordinator;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.FlushStep;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.caller.GroupRequest;
-import io.murmur.consensus.group.caller.Served;
 import io.murmur.engine.keys.ListingCommands;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
@@ -148,7 +148,8 @@ final class GroupFlush implements FlushCoordinator.Host {
 
     /// Handles the reply for one page, and queues the next page of the same group.
     ///
-    /// @param reply the group's reply. If none arrived, it is nil if the page may have been deleted, and 0 otherwise
+    /// @param reply the group's reply. If none arrived, it is nil if the page may have been deleted, and 0
+    ///     otherwise
     private void onPageReply(Page page, Reply reply) {
         inFlight--;
         if (reply instanceof Reply.Array(var parts)) {

@@ -16,7 +16,8 @@ final class KeyCount {
 
     /// Counts the keys on behalf of `call`.
     ///
-    /// @param mayEstimate true to estimate the counts of all databases, false to count the selected database exactly
+    /// @param mayEstimate true to estimate the counts of all databases, false to count the selected database
+    ///     exactly
     /// @param then receives [Outcome.Counted], or the error of a partition that could not be counted
     static void count(Call call, ShownCluster cluster, boolean mayEstimate, Consumer<Outcome> then) {
         int databases = mayEstimate ? Key.ALL_DATABASES : 1 << call.session().database();

@@ -23,8 +23,7 @@ final class KeyList implements KeyWalk.Visitor {
     private static final Reply TOO_MANY =
             Reply.error("more than " + KEYS_MAX + " keys match, or 8 MiB of them; use SCAN with MATCH instead");
     private static final Reply TOO_SLOW = new Reply.Failure(
-            "TRYAGAIN",
-            "there are too many keys to check before the timeout; use SCAN with MATCH instead");
+            "TRYAGAIN", "there are too many keys to check before the timeout; use SCAN with MATCH instead");
 
     private final Call call;
     private final KeyWalk walk;

@@ -129,7 +129,9 @@ final class KeyWalk {
 
     /// Returns the partitions to list next. The list is empty at the end of the iteration.
     private List<Integer> choose(int wanted) {
-        long atOnce = listsOnePartition ? 1 : Math.clamp(wanted * (long) pagesRequested / Math.max(1, shown), 1, CONCURRENT_PARTITIONS_MAX);
+        long atOnce = listsOnePartition
+                ? 1
+                : Math.clamp(wanted * (long) pagesRequested / Math.max(1, shown), 1, CONCURRENT_PARTITIONS_MAX);
         List<Integer> chosen = new ArrayList<>();
         for (int partition = partitions.ofSlot(slot);
                 partition < partitions.count() && chosen.size() < atOnce;

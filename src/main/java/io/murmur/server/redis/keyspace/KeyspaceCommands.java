@@ -9,9 +9,9 @@ import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import io.murmur.tracking.Tracking;
@@ -86,8 +86,8 @@ public final class KeyspaceCommands {
     }
 
     /// Executes `DBSIZE`. A client with an outdated slot map would add up the counts of the wrong nodes, so it gets
-    /// `MOVED` instead. If it asks again without having read the map on this connection, the connection is closed as
-    /// well.
+    /// `MOVED` instead. If it asks again without having read the map on this connection, the connection is closed
+    /// as well.
     private void databaseSize(Call call) {
         MapReader reader = call.session().mapReader();
         ShownCluster.SlotRange unknown = cluster.unknownTo(reader);

@@ -12,10 +12,10 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownCluster;
 import io.murmur.server.redis.cluster.SlotShare;
-import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.leaderless.data.DataDependencies;
+import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.leaderless.data.ReadCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,8 +68,8 @@ final class Scan implements KeyWalk.Visitor {
     /// Returns the position at which to continue the client's scan.
     ///
     /// A cursor from the cluster port of another node refers to the keys of that node. A client that sends it here
-    /// evidently treats all nodes as one server. Its scan therefore restarts from the beginning and covers all keys.
-    /// This is allowed, because `SCAN` may list a key twice.
+    /// evidently treats all nodes as one server. Its scan therefore restarts from the beginning and covers all
+    /// keys. This is allowed, because `SCAN` may list a key twice.
     private static ScanCursor positionOf(ScanCursor cursor, ShownCluster shown) {
         SlotShare share = cursor.share();
         boolean isKnownHere = share == null || share.equals(SlotShare.ALL) || shown.isOwn(share);
@@ -96,7 +96,9 @@ final class Scan implements KeyWalk.Visitor {
         if (outcome instanceof Outcome.Described(var name, _)) {
             return name == null ? ReadCommands.typeName(null) : name;
         }
-        return outcome instanceof Outcome.Read(var object) ? ReadCommands.typeName(dependencies.typeOf(key, object)) : null;
+        return outcome instanceof Outcome.Read(var object)
+                ? ReadCommands.typeName(dependencies.typeOf(key, object))
+                : null;
     }
 
     /// Returns whether any key of this cluster can have the type `name`.

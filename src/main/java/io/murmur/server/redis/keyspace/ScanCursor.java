@@ -43,7 +43,8 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
 
     /// Returns the last position at or before the given one that a cursor can represent.
     static ScanCursor at(SlotShare share, int slot, long hash) {
-        int droppedBits = Long.SIZE - (share.equals(SlotShare.ALL) ? HASH_BITS_OF_ALL : BITS_AFTER_SLOT - 2 * bitsOf(share));
+        int droppedBits =
+                Long.SIZE - (share.equals(SlotShare.ALL) ? HASH_BITS_OF_ALL : BITS_AFTER_SLOT - 2 * bitsOf(share));
         return new ScanCursor(share, slot, hash >>> droppedBits << droppedBits);
     }
 

@@ -136,7 +136,7 @@ public final class Sentinel {
         if (!clients.isEmpty()) {
             LOG.warn(
                     "This node is cut off from the cluster. It is closing {} connections of the plain port,"
-                    + " so that Sentinel clients switch to another node",
+                            + " so that Sentinel clients switch to another node",
                     clients.size());
         }
     }

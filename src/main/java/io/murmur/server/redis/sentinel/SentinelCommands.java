@@ -23,7 +23,8 @@ public final class SentinelCommands {
 
     private static final Reply WRONG_PORT =
             Reply.error("SENTINEL is served on the plain port (murmur.ports.single), not on the cluster port");
-    private static final Reply NO_MASTER = Reply.error("this sentinel knows of no node that is ready; ask another sentinel");
+    private static final Reply NO_MASTER =
+            Reply.error("this sentinel knows of no node that is ready; ask another sentinel");
     private static final Reply MASTER_ROLE = Reply.array(Reply.bulk("master"), Replies.ZERO, Replies.EMPTY);
     private static final Reply NOT_FOR_PROBES = Reply.error("StackExchange.Redis must use Murmur without serviceName");
     private static final int NAME_AT = 2;

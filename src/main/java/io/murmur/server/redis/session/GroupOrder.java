@@ -43,7 +43,9 @@ public final class GroupOrder {
     }
 
     private boolean mayStart(Waiting command) {
-        return inFlight == 0 || (command.keepsOrder() && command.group().equals(group)) || (areReads && command.isRead());
+        return inFlight == 0
+                || (command.keepsOrder() && command.group().equals(group))
+                || (areReads && command.isRead());
     }
 
     private void start(Waiting command) {

@@ -19,7 +19,8 @@ public final class RefusedSelects {
     /// Identifies a program and the database that it asked for. All connections of one program have equal values.
     ///
     /// @param host the address that the program connects from
-    /// @param client the name of the connection, or else of the client library; empty if the client has sent neither
+    /// @param client the name of the connection, or else of the client library; empty if the client has sent
+    ///     neither
     public record Program(String host, String user, String client, int database) {}
 
     /// A program, with the number of its rejected `SELECT` commands and the time of the last one.
@@ -40,7 +41,7 @@ public final class RefusedSelects {
         if (now.times() == 1) {
             LOG.warn(
                     "A program at {} (user {}{}) has selected database {}, which is not enabled. The program"
-                    + " is probably using database 0 instead. Run \"murmur databases\" for advice",
+                            + " is probably using database 0 instead. Run \"murmur databases\" for advice",
                     program.host(),
                     program.user(),
                     program.client().isEmpty() ? "" : ", " + program.client(),

@@ -16,8 +16,8 @@ public interface SessionLink {
     void wake();
 
     /// Moves the connection to a thread that serves only subscribers, so that other clients do not wait while
-    /// messages are written to thousands of sockets. Must be called on the connection's event loop, when all earlier
-    /// commands have their replies.
+    /// messages are written to thousands of sockets. Must be called on the connection's event loop, when all
+    /// earlier commands have their replies.
     CompletionStage<?> moveToSubscribers();
 
     /// Returns the interface through which a subscriber writes to the connection. Must be called on the connection's

@@ -205,13 +205,14 @@ public final class Transaction {
         } else if (accepted > 0 && accepted == queued()) {
             return null;
         } else if (unsupportedCount > 0 && accepted + unsupportedCount == queued()) {
-            return aborted(", not executed: " + firstUnsupported + " cannot be in a transaction. Send it without MULTI.");
+            return aborted(
+                    ", not executed: " + firstUnsupported + " cannot be in a transaction. Send it without MULTI.");
         }
         return aborted((group == null
                         ? ", not executed: a transaction needs keys of a namespace with protocol = raft."
-                        + " Without MULTI, the commands are executed one by one."
+                                + " Without MULTI, the commands are executed one by one."
                         : ", not executed: a transaction takes only commands on keys of one namespace with"
-                        + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server.")
+                                + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server.")
                 + leaderlessHint);
     }
 

@@ -56,7 +56,9 @@ public final class UserUsage {
         if (commands.get() >= limits.commandsMax()) {
             return limitReached(limits.commandsMax() + " commands in flight");
         }
-        return bytes.get() < limits.bytesMax() ? null : limitReached(limits.bytesMax() + " bytes of commands and replies");
+        return bytes.get() < limits.bytesMax()
+                ? null
+                : limitReached(limits.bytesMax() + " bytes of commands and replies");
     }
 
     private Reply limitReached(String what) {

@@ -76,7 +76,12 @@ final class SamplePeriod {
             faster += sample.weight();
         }
         return new Activity.Load(
-                row.namespace(), row.writes(), count / seconds, weightOf(group, Sample::hasFailed) / seconds, mean, p99);
+                row.namespace(),
+                row.writes(),
+                count / seconds,
+                weightOf(group, Sample::hasFailed) / seconds,
+                mean,
+                p99);
     }
 
     /// Returns the most frequently used keys, in descending order.

@@ -66,7 +66,9 @@ public final class SlowLog {
         if (entries.size() > ENTRIES_MAX) {
             entries.removeLast();
         }
-        if (lastLoggedMillis != Long.MIN_VALUE && now >= lastLoggedMillis && now - lastLoggedMillis < LOG_INTERVAL_MILLIS) {
+        if (lastLoggedMillis != Long.MIN_VALUE
+                && now >= lastLoggedMillis
+                && now - lastLoggedMillis < LOG_INTERVAL_MILLIS) {
             unloggedCount++;
             return;
         }

@@ -51,7 +51,7 @@ public final class TraceCommands {
         CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
         if (entry.waitsForEarlier()) {
             call.answer(Reply.error("KV.DELAYS cannot measure " + inner.text(0)
-            + ", which runs alone and in several steps; it can measure commands such as GET and SET"));
+                    + ", which runs alone and in several steps; it can measure commands such as GET and SET"));
             return;
         }
         call.wantDelays();

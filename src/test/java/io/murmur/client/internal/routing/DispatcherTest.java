@@ -156,7 +156,8 @@ final class DispatcherTest {
 
     @Test
     void readFailsIfItsSessionWasRefused() {
-        var request = new Request(List.of(Command.of("GET", "active:key")), false, Request.ANY_CONNECTION, null, "t", false);
+        var request =
+                new Request(List.of(Command.of("GET", "active:key")), false, Request.ANY_CONNECTION, null, "t", false);
         Reply refusal = Reply.error("ERR the token is malformed");
 
         nodes.answer(nodes.submit(nodes.callOf(request)), refusal, Reply.string("old"), Reply.error("ERR"), OK);

@@ -68,7 +68,8 @@ final class ModelClient {
                         isActive ? Command.of("KV.DEL", key, "CONTEXT", tag) : Command.of("EVAL", "", 1, key, tag);
                 write(Request.of(command), tag, null, lane);
             }
-            case 4 -> write(transaction(key, tag, time.chance(50) ? lane : Request.ANY_CONNECTION, null), tag, null, lane);
+            case 4 ->
+                write(transaction(key, tag, time.chance(50) ? lane : Request.ANY_CONNECTION, null), tag, null, lane);
             default -> watch(key, tag + "watched", lane);
         }
     }

@@ -55,7 +55,9 @@ class DataDirectoryStartsTest {
             for (long boot = 1; boot < 60; boot++) {
                 starts = starts(starts, boot, chain);
                 for (DataDirectoryStarts.Start remembered : heard) {
-                    assertFalse(starts.lacksWrites(remembered.boot(), remembered.progress()), "seed " + seed + " boot " + boot);
+                    assertFalse(
+                            starts.lacksWrites(remembered.boot(), remembered.progress()),
+                            "seed " + seed + " boot " + boot);
                 }
                 chain += random.nextInt(3);
                 heard.add(new DataDirectoryStarts.Start(boot, chain));

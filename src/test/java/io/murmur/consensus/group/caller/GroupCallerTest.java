@@ -1,10 +1,10 @@
 package io.murmur.consensus.group.caller;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.state.Caller;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -74,7 +74,8 @@ final class GroupCallerTest implements CallerStep {
             ping(id);
         }
         for (long number = 1; number <= 2; number++) {
-            caller.receive(OLD, new GroupMessage.Declined(new GroupMessage.AttemptId(self, number, 1), false, NEW), this);
+            caller.receive(
+                    OLD, new GroupMessage.Declined(new GroupMessage.AttemptId(self, number, 1), false, NEW), this);
             caller.tick(this);
         }
         assertEquals(List.of(1L, 2L), sentToNew);

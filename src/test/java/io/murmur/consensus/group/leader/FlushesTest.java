@@ -1,5 +1,11 @@
 package io.murmur.consensus.group.leader;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.group.TestGroup;
 import io.murmur.consensus.group.message.FlushStep;
 import io.murmur.consensus.group.message.GroupId;
@@ -8,12 +14,6 @@ import io.murmur.consensus.group.message.Moment;
 import io.murmur.consensus.group.message.TransactionHeader;
 import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.message.TransactionStep;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
-
-import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.engine.Engine;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;

@@ -1,9 +1,9 @@
 package io.murmur.consensus.group.leader;
 
-import io.murmur.consensus.group.TestGroup;
-import io.murmur.consensus.group.message.GroupMessage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.consensus.group.TestGroup;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;

@@ -1,10 +1,10 @@
 package io.murmur.consensus.group.leader;
 
-import io.murmur.consensus.group.TestGroup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.consensus.group.TestGroup;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

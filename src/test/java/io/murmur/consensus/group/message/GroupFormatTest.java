@@ -1,10 +1,10 @@
 package io.murmur.consensus.group.message;
 
-import io.murmur.consensus.group.state.Caller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
 import java.util.HexFormat;

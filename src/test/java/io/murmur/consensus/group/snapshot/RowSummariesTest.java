@@ -1,14 +1,14 @@
 package io.murmur.consensus.group.snapshot;
 
-import io.murmur.consensus.group.MemoryRows;
-import io.murmur.consensus.group.rows.Row;
-import io.murmur.consensus.group.rows.Rows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.consensus.group.MemoryRows;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
 import io.murmur.consensus.group.message.GroupMessage.Condition;
 import io.murmur.consensus.group.message.GroupMessage.HeldRow;
 import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.Rows;
 import io.murmur.engine.MemoryKeys;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;

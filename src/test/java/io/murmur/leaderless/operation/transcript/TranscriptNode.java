@@ -126,7 +126,8 @@ final class TranscriptNode {
             case ReplicaRequest.Read read ->
                 stage.send(id, from, new ReplicaReply.Held(read.routing().correlation(), row(read.key())));
             case ReplicaReply reply -> step(new CoordinatorInput.Replied(from, reply, ServiceTime.unknown(0)));
-            case PeerMessage spoken -> step(new CoordinatorInput.PeerMessageReceived(from, spoken, ServiceTime.unknown(0)));
+            case PeerMessage spoken ->
+                step(new CoordinatorInput.PeerMessageReceived(from, spoken, ServiceTime.unknown(0)));
             default -> throw new AssertionError("nobody on this stage handles " + message);
         }
     }

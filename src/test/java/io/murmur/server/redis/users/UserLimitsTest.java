@@ -54,7 +54,8 @@ class UserLimitsTest {
                 RawClient other = fixture.connect()) {
             one.send(RawClient.command(List.of("GET", "a")) + RawClient.command(List.of("GET", "b")));
             ServerFixture.await(() -> held.waiting() == 2, "two reads are under way");
-            assertTrue(two.ask("PING").startsWith("-OVERLOADED user ann has reached its limit of 2 commands in flight"));
+            assertTrue(
+                    two.ask("PING").startsWith("-OVERLOADED user ann has reached its limit of 2 commands in flight"));
             assertEquals("OK", two.ask("MULTI"), "phpredis does not read an error of MULTI or DISCARD");
             assertEquals("QUEUED", two.ask("PING"));
             assertEquals("OK", two.ask("DISCARD"));
@@ -74,7 +75,8 @@ class UserLimitsTest {
                 RawClient two = ann(fixture)) {
             one.send(RawClient.command(List.of("SET", "a", "x".repeat(20_000))));
             ServerFixture.await(() -> held.waiting() == 1, "a write is under way");
-            assertTrue(two.ask("PING").startsWith("-OVERLOADED user ann has reached its limit of 10000 bytes of commands and replies"));
+            assertTrue(two.ask("PING")
+                    .startsWith("-OVERLOADED user ann has reached its limit of 10000 bytes of commands and replies"));
             assertTrue(held.releaseOldest());
             assertEquals("OK", one.read());
             assertEquals("PONG", two.ask("PING"));

@@ -108,7 +108,8 @@ public record AddToElement(
     /// Returns the element's new number, encoded as by [ElementSum#encodedNumber].
     @Override
     public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
-        return ElementSum.encodedNumber(type, CollectionView.find(effect.withoutLaterIncrements(), element(), effect.wallMillis()));
+        return ElementSum.encodedNumber(
+                type, CollectionView.find(effect.withoutLaterIncrements(), element(), effect.wallMillis()));
     }
 
     @Override

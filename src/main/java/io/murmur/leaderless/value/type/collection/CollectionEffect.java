@@ -33,7 +33,8 @@ record CollectionEffect(ElementChange change, Effect effect) {
         Set<Value> before = heldElsewhere(filter);
         before.addAll(found);
         // An element may have expired on the coordinator's replica although another replica has extended its expiry.
-        before.addAll(heldBefore(effect.known(), element -> effect.known().expiryTimeOf(element) > effect.wallMillis()));
+        before.addAll(
+                heldBefore(effect.known(), element -> effect.known().expiryTimeOf(element) > effect.wallMillis()));
         return before;
     }
 
@@ -42,7 +43,9 @@ record CollectionEffect(ElementChange change, Effect effect) {
     private Set<Value> heldBefore(StoredObject from, Predicate<Sibling> filter) {
         return held(
                 from,
-                sibling -> effect.object().holds(sibling.dot()) && !effect.containsChange(sibling) && filter.test(sibling));
+                sibling -> effect.object().holds(sibling.dot())
+                        && !effect.containsChange(sibling)
+                        && filter.test(sibling));
     }
 
     /// Returns the changed elements that exist on other replicas because of events that the coordinator's replica had

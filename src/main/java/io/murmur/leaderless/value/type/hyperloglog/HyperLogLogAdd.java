@@ -52,12 +52,14 @@ public record HyperLogLogAdd(HyperLogLog sketch) implements TypeChange {
     @Override
     public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
         boolean reverts = terms.attempt() == Attempt.REVERT;
-        boolean combines = terms.attempt() == Attempt.SUPERSEDE || !terms.has(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM);
+        boolean combines =
+                terms.attempt() == Attempt.SUPERSEDE || !terms.has(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM);
         Predicate<Sibling> superseded = reverts
                 ? sibling -> sibling.operation().equals(terms.operation())
                 : sibling -> combines && sibling.part() instanceof HyperLogLogAddition;
-        HyperLogLog all =
-                combines ? HyperLogLog.union(List.of(sketch, HyperLogLogAddition.in(current, terms.wallMillis()))) : sketch;
+        HyperLogLog all = combines
+                ? HyperLogLog.union(List.of(sketch, HyperLogLogAddition.in(current, terms.wallMillis())))
+                : sketch;
         Part part = reverts ? Element.REVERTED : new HyperLogLogAddition(all);
         // The event must be later than all elements of collections. Otherwise a hidden collection would determine the
         // type of the key.

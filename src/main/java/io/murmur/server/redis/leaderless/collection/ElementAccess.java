@@ -12,10 +12,10 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.leaderless.data.DataDependencies;
+import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -59,7 +59,9 @@ public record ElementAccess(DataDependencies dependencies, KeyType type) {
         }
         KeyType found = dependencies.typeOf(key, object);
         boolean hasExpectedType = found == null || found == type;
-        return hasExpectedType ? new VisibleElements(object, type, dependencies.expiryOptions().now()) : null;
+        return hasExpectedType
+                ? new VisibleElements(object, type, dependencies.expiryOptions().now())
+                : null;
     }
 
     /// Returns the error reply for an outcome for which [#visibleElements] returned null.

@@ -35,7 +35,9 @@ final class ElementCursor {
     static long parse(String text) {
         try {
             long bits = Long.parseUnsignedLong(text);
-            return bits >>> POSITION_BITS == MARKER >>> POSITION_BITS ? bits ^ MARKER : bits >>> (Long.SIZE - POSITION_BITS);
+            return bits >>> POSITION_BITS == MARKER >>> POSITION_BITS
+                    ? bits ^ MARKER
+                    : bits >>> (Long.SIZE - POSITION_BITS);
         } catch (NumberFormatException _) {
             throw new CommandError("invalid cursor");
         }

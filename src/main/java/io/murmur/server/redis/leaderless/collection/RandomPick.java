@@ -51,7 +51,8 @@ public record RandomPick(boolean isSingle, int count, boolean withValues) {
     /// Picks random elements and returns them as a reply.
     ///
     /// @param valueToReply converts the value of an element to a reply
-    public Reply reply(SortedMap<Value, Sibling> elements, Function<Sibling, Reply> valueToReply, RespVersion protocol) {
+    public Reply reply(
+            SortedMap<Value, Sibling> elements, Function<Sibling, Reply> valueToReply, RespVersion protocol) {
         List<Map.Entry<Value, Sibling>> all = new ArrayList<>(elements.entrySet());
         if (isSingle) {
             return all.isEmpty() ? Replies.NULL : Reply.bulk(any(all).getKey().bytes());
@@ -87,7 +88,7 @@ public record RandomPick(boolean isSingle, int count, boolean withValues) {
             bytes += next.getKey().length() + (long) (withValues && value != null ? value.length() : 0);
             if (bytes > REPEATED_BYTES_MAX) {
                 throw new CommandError(
-                "the reply would be larger than " + REPEATED_BYTES_MAX + " bytes; ask for fewer elements");
+                        "the reply would be larger than " + REPEATED_BYTES_MAX + " bytes; ask for fewer elements");
             }
             picked.add(next);
         }

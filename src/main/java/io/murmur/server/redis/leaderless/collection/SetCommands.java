@@ -4,8 +4,8 @@ import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.RespVersion;
-import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.Arguments;
+import io.murmur.server.redis.command.Call;
 import java.util.TreeMap;
 
 /// Implements the commands on a single set for leaderless (`active` and `passive`) keys. The `engine` package

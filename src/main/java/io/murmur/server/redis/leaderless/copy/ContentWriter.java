@@ -12,8 +12,8 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,7 +36,7 @@ final class ContentWriter {
     private static final Reply PARTLY_WRITTEN = new Reply.Failure(
             "UNKNOWN",
             "the target key may be empty, or may have the new elements without their expiry time; the source is"
-            + " unchanged. Retry the command, with REPLACE if it has that option");
+                    + " unchanged. Retry the command, with REPLACE if it has that option");
 
     private final Call call;
     private final DataDependencies dependencies;
@@ -74,8 +74,8 @@ final class ContentWriter {
                 // next step is still needed, because only an expiry event applies to the whole key.
                 boolean expires = keyContent.expiry() != Lifetime.PLAIN
                         && dependencies.expiryOptions().cluster().hasExpiringElements();
-                writer.steps.add(
-                        new PutElements(type, entriesOf(type, elements), expires ? keyContent.expiry() : Lifetime.KEPT));
+                writer.steps.add(new PutElements(
+                        type, entriesOf(type, elements), expires ? keyContent.expiry() : Lifetime.KEPT));
                 if (keyContent.expiry() != Lifetime.PLAIN) {
                     writer.steps.add(new Mutation.Expire(keyContent.expiry()));
                 }

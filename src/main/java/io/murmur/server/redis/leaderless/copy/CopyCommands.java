@@ -11,11 +11,11 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.function.Consumer;
 
 /// Implements `COPY`, `RENAME` and `MOVE` for leaderless (`active` and `passive`) keys, and registers all commands of
@@ -66,7 +66,8 @@ public final class CopyCommands {
             if (content == null) {
                 call.answer(Replies.ZERO);
             } else if (options.replaces()) {
-                ContentWriter.write(call, dependencies, new ContentWriter.Target(to, content, null), () -> call.answer(ONE));
+                ContentWriter.write(
+                        call, dependencies, new ContentWriter.Target(to, content, null), () -> call.answer(ONE));
             } else {
                 copyIfAbsent(call, to, content, () -> call.answer(ONE));
             }

@@ -14,8 +14,8 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.DataDependencies;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `DUMP` and `RESTORE` for leaderless (`active` and `passive`) keys. Both use the serialization format of
@@ -50,14 +50,15 @@ final class DumpCommands {
     void restore(Call call) {
         Key key = dependencies.arguments().key(call, 1);
         RestoreOptions options = RestoreOptions.of(call.request());
-        long expiry = options.expiryOf(call.request(), dependencies.expiryOptions().countedFrom(), Lifetime.PLAIN);
+        long expiry =
+                options.expiryOf(call.request(), dependencies.expiryOptions().countedFrom(), Lifetime.PLAIN);
         Content content = DumpReader.read(call.request().at(3), limits);
         if (content instanceof Content.Unsupported(var description)) {
             call.answer(new Reply.Failure(
                     "NOTSUPPORTED",
                     "the payload contains " + description + ", which the namespace "
-                    + dependencies.namespaces().of(key).name()
-                    + " cannot store; see src/docs/commands.md for the reason. Nothing was written."));
+                            + dependencies.namespaces().of(key).name()
+                            + " cannot store; see src/docs/commands.md for the reason. Nothing was written."));
             return;
         }
         KeyContent keyContent = new KeyContent(content, expiry);
@@ -85,7 +86,10 @@ final class DumpCommands {
                 && keyContent.expiry() <= dependencies.expiryOptions().now();
         if (!hasExpired) {
             ContentWriter.write(
-                    call, dependencies, new ContentWriter.Target(key, keyContent, pastWhenAbsent), () -> call.answer(Replies.OK));
+                    call,
+                    dependencies,
+                    new ContentWriter.Target(key, keyContent, pastWhenAbsent),
+                    () -> call.answer(Replies.OK));
         } else if (pastWhenAbsent != null) {
             call.answer(Replies.OK);
         } else {

@@ -1,7 +1,5 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -17,7 +15,9 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +93,8 @@ final class ContextCommands {
             levels.checkWriteQuorum(key, options.writeQuorum, options.isWeak);
         }
         OperationId id = options.id;
-        AttemptCount attempt = id == null ? AttemptCount.ONLY : options.isFirst ? AttemptCount.FIRST : AttemptCount.AGAIN;
+        AttemptCount attempt =
+                id == null ? AttemptCount.ONLY : options.isFirst ? AttemptCount.FIRST : AttemptCount.AGAIN;
         var write = new ClientOperation.Put(
                 key,
                 Mutation.of(value, options.expiry),
@@ -164,7 +165,7 @@ final class ContextCommands {
                 return OperationId.parse(text);
             } catch (IllegalArgumentException _) {
                 throw new CommandError("an operation id has 32 hexadecimal digits: 16 random digits that identify the"
-                + " client, 11 for its clock in milliseconds, and 5 for a counter");
+                        + " client, 11 for its clock in milliseconds, and 5 for a counter");
             }
         }
     }

@@ -1,11 +1,11 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
 
 /// Implements `INCR`, `DECR`, `INCRBY` and `DECRBY` for leaderless (`active` and `passive`) keys. Concurrent
 /// increments add up, even if they were made on different sides of a network partition.

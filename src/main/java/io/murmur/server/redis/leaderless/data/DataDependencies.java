@@ -1,7 +1,5 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.operation.message.AttemptCount;
@@ -19,7 +17,9 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -137,8 +137,7 @@ public record DataDependencies(
         return error instanceof Reply.Failure(var code, var message)
                 ? new Reply.Failure(
                         code,
-                        message + " "
-                                + namespaces.of(Key.in(0, request.at(at))).errorSuffix())
+                        message + " " + namespaces.of(Key.in(0, request.at(at))).errorSuffix())
                 : error;
     }
 }

@@ -1,7 +1,5 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -14,7 +12,9 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
@@ -27,8 +27,8 @@ final class ExpiryCommands {
 
     private static final Reply CONDITIONS_UNSUPPORTED = new Reply.Failure(
             "NOTSUPPORTED",
-            "NX, XX, GT and LT need a key of a namespace with protocol = raft or paxos, because other replicas may"
-            + " see a different expiry time. Here the latest of concurrent expiry times wins. Nothing was written.");
+            "NX, XX, GT and LT need a key of a namespace with protocol = raft or paxos, because other replicas may see"
+                + " a different expiry time. Here the latest of concurrent expiry times wins. Nothing was written.");
 
     private static final Reply NO_KEY = Reply.number(-2);
     private static final Reply NO_EXPIRY = Reply.number(-1);
@@ -180,7 +180,9 @@ final class ExpiryCommands {
             call.answer(
                     expiry == Lifetime.PLAIN
                             ? NO_KEY
-                            : expiry == Expiry.NEVER ? NO_EXPIRY : Reply.number(Math.max(0, convert.applyAsLong(expiry))));
+                            : expiry == Expiry.NEVER
+                                    ? NO_EXPIRY
+                                    : Reply.number(Math.max(0, convert.applyAsLong(expiry))));
         });
     }
 

@@ -1,6 +1,5 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -13,6 +12,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

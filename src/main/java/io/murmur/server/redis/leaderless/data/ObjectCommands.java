@@ -1,7 +1,5 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -10,8 +8,10 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.function.BiFunction;
 
 /// Implements `OBJECT` and `MEMORY USAGE` for leaderless (`active` and `passive`) keys. These commands read a key and
@@ -33,7 +33,8 @@ final class ObjectCommands {
     void registerIn(CommandRegistry registry) {
         registry.serve(
                         "OBJECT ENCODING",
-                        call -> inspect(call, (type, _) -> type == KeyType.STRING ? STRING_ENCODING : COLLECTION_ENCODING))
+                        call -> inspect(
+                                call, (type, _) -> type == KeyType.STRING ? STRING_ENCODING : COLLECTION_ENCODING))
                 .serve("OBJECT REFCOUNT", call -> inspect(call, (_, _) -> ONE))
                 .serve("MEMORY USAGE", this::usage);
     }

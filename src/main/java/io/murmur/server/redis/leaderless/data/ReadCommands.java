@@ -1,6 +1,5 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -10,6 +9,7 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -42,7 +42,8 @@ public final class ReadCommands {
     void range(Call call) {
         long first = call.request().number(2);
         long last = call.request().number(3);
-        dependencies.readValue(call, value -> value == null ? EMPTY_STRING : Reply.bulk(slice(value.bytes(), first, last)));
+        dependencies.readValue(
+                call, value -> value == null ? EMPTY_STRING : Reply.bulk(slice(value.bytes(), first, last)));
     }
 
     private static byte[] slice(byte[] bytes, long first, long last) {
@@ -77,7 +78,9 @@ public final class ReadCommands {
     void mget(Call call) {
         readAll(
                 call,
-                (key, object) -> dependencies.isCollection(key, object) ? Replies.NULL : bulk(dependencies.visibleValue(key, object)),
+                (key, object) -> dependencies.isCollection(key, object)
+                        ? Replies.NULL
+                        : bulk(dependencies.visibleValue(key, object)),
                 Reply.Array::new);
     }
 
@@ -101,7 +104,8 @@ public final class ReadCommands {
     /// @param toReply converts one key to a reply
     /// @param combine combines the replies of all keys
     private void readAll(Call call, ObjectToReply toReply, Function<List<Reply>, Reply> combine) {
-        ReadCollector collector = new ReadCollector(call, toReply, call.request().size() - 1, combine);
+        ReadCollector collector =
+                new ReadCollector(call, toReply, call.request().size() - 1, combine);
         Key[] keys = new Key[collector.pending];
         for (int i = 0; i < keys.length; i++) {
             keys[i] = dependencies.arguments().key(call, i + 1);

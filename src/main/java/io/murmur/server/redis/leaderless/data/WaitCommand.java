@@ -1,6 +1,5 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.dialogue.Quorums;
@@ -10,6 +9,7 @@ import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.FailureReplies;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,8 @@ final class WaitCommand {
         }
         for (int partition : partitions) {
             call.submit(
-                    new ClientOperation.Confirm(partition, written.of(partition), replicas, waitMillis), collector::add);
+                    new ClientOperation.Confirm(partition, written.of(partition), replicas, waitMillis),
+                    collector::add);
         }
     }
 

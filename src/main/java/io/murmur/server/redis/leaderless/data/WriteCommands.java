@@ -1,7 +1,5 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.server.redis.command.Arguments;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -14,7 +12,9 @@ import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `SET`, `SETEX`, `PSETEX`, `MSET`, `DEL` and `UNLINK` for leaderless (`active` and `passive`) keys.
@@ -39,8 +39,8 @@ final class WriteCommands {
     private static final Reply CONDITIONS_UNSUPPORTED = new Reply.Failure(
             "NOTSUPPORTED",
             "SET with NX, XX, GET or IFEQ needs a key of a namespace with protocol = raft or paxos, where only one"
-            + " client can win. Here, use KV.GET and KV.SET with CONTEXT to detect concurrent writes."
-            + " Nothing was written.");
+                    + " client can win. Here, use KV.GET and KV.SET with CONTEXT to detect concurrent writes."
+                    + " Nothing was written.");
     /// The options of `SET` that depend on the current value. They cannot be atomic for a leaderless key, because
     /// several replicas may accept writes at the same time.
     private static final NameTable<Reply> UNSUPPORTED_OPTIONS = new NameTable<>(16);
@@ -81,8 +81,8 @@ final class WriteCommands {
     /// Submits a write of the key at argument 1, and replies when the write has finished.
     ///
     /// @param valueIndex the index of the argument that holds the value
-    /// @param expiry the expiry time in milliseconds since 1970, [Lifetime#PLAIN] for no expiry, or [Lifetime#KEPT] to
-    ///     keep the key's current expiry time
+    /// @param expiry the expiry time in milliseconds since 1970, [Lifetime#PLAIN] for no expiry, or [Lifetime#KEPT]
+    ///     to keep the key's current expiry time
     private void write(Call call, int valueIndex, long expiry) {
         Key key = dependencies.arguments().key(call, 1);
         call.submit(
@@ -127,7 +127,8 @@ final class WriteCommands {
         }
         ClientOperation[] writes = new ClientOperation[request.size() / 2];
         for (int i = 0; i < writes.length; i++) {
-            writes[i] = newPlainWrite(dependencies.arguments().key(call, 1 + 2 * i), Arguments.value(request, 2 + 2 * i));
+            writes[i] =
+                    newPlainWrite(dependencies.arguments().key(call, 1 + 2 * i), Arguments.value(request, 2 + 2 * i));
         }
         submitAll(writes, new WriteCollector(call, writes.length, false));
     }
@@ -158,8 +159,8 @@ final class WriteCommands {
     ///
     /// - If all writes succeeded, the reply is `OK` or the number of deleted keys.
     /// - If only some succeeded, the reply is the error `UNKNOWN`.
-    /// - If none succeeded, the reply is the error of one write. `UNKNOWN` takes precedence, because any other error
-    ///   tells the client that nothing was executed.
+    /// - If none succeeded, the reply is the error of one write. `UNKNOWN` takes precedence, because any other
+    ///   error tells the client that nothing was executed.
     private static final class WriteCollector {
 
         private final Call call;

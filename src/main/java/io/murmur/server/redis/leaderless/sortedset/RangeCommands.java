@@ -6,9 +6,9 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
-import io.murmur.server.redis.leaderless.collection.ElementAccess;
-import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.Arguments;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.leaderless.collection.ElementAccess;
 import java.util.Collections;
 import java.util.List;
 
@@ -49,7 +49,8 @@ final class RangeCommands {
     private void range(Call call, RangeQuery query) {
         boolean withScores = query.options().withScores();
         RespVersion protocol = call.session().protocol();
-        sortedSets.read(call, elements -> ScoredMember.reply(query.select(ScoredMember.all(elements)), withScores, protocol));
+        sortedSets.read(
+                call, elements -> ScoredMember.reply(query.select(ScoredMember.all(elements)), withScores, protocol));
     }
 
     void countByScore(Call call) {
@@ -63,8 +64,9 @@ final class RangeCommands {
     private void count(Call call, MemberRange range) {
         sortedSets.read(
                 call,
-                elements -> Reply.number(
-                        ScoredMember.all(elements).stream().filter(range::includes).count()));
+                elements -> Reply.number(ScoredMember.all(elements).stream()
+                        .filter(range::includes)
+                        .count()));
     }
 
     void rank(Call call) {

@@ -27,8 +27,7 @@ record RangeQuery(@Nullable MemberRange range, long start, long stop, Options op
             throw Arguments.syntaxError();
         }
         if (options.isLimited && !options.byScore && !options.byMember) {
-            throw new CommandError(
-                    "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
+            throw new CommandError("syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
         }
         if (options.withScores && options.byMember) {
             throw new CommandError("syntax error, WITHSCORES not supported in combination with BYLEX");

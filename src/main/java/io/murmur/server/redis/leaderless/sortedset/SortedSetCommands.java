@@ -7,12 +7,12 @@ import io.murmur.resp.Reals;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.command.Arguments;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.leaderless.collection.ElementAccess;
 import io.murmur.server.redis.leaderless.collection.ElementScan;
 import io.murmur.server.redis.leaderless.collection.RandomPick;
-import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,8 +25,8 @@ public final class SortedSetCommands {
     private static final Reply OPTION_UNSUPPORTED = new Reply.Failure(
             "NOTSUPPORTED",
             "ZADD with NX, XX, GT, LT, CH or INCR needs a key of a namespace with protocol = raft or paxos, because"
-            + " other replicas may see a different score. Here the last of concurrent writes wins."
-            + " Nothing was written.");
+                    + " other replicas may see a different score. Here the last of concurrent writes wins."
+                    + " Nothing was written.");
 
     /// The limit up to which a double represents every integer exactly.
     private static final double EXACT_INTEGER_MAX = 0x1p53;
@@ -34,8 +34,8 @@ public final class SortedSetCommands {
     private static final Reply FRACTION_UNSUPPORTED = new Reply.Failure(
             "NOTSUPPORTED",
             "ZINCRBY adds whole numbers only, up to 9007199254740992, because a sum of fractions depends on the"
-            + " order in which a replica receives them. Count in the smallest unit, or set the score with ZADD."
-            + " Nothing was written.");
+                    + " order in which a replica receives them. Count in the smallest unit, or set the score with ZADD."
+                    + " Nothing was written.");
 
     private final DataDependencies dependencies;
     private final ElementAccess sortedSets;
@@ -115,7 +115,8 @@ public final class SortedSetCommands {
     private void scan(Call call) {
         ElementScan scan = ElementScan.parse(call.request());
         sortedSets.read(
-                call, elements -> scan.reply(elements.all(), member -> Reply.bulk(new Reply.Real(Score.of(member)).text())));
+                call,
+                elements -> scan.reply(elements.all(), member -> Reply.bulk(new Reply.Real(Score.of(member)).text())));
     }
 
     private void random(Call call) {
