@@ -299,7 +299,8 @@ final class WriteMachine implements RequestMachine {
     }
 
     /// Handles a successful reply during replication: the local replica has created the event or remembers it from an
-    /// earlier attempt, or a replica has stored it.
+    /// earlier attempt, or a replica has stored it. The local replica sends `EventCreated` and then `Stored`, and
+    /// only `Stored` counts towards the quorum.
     private void onReplicationReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (reply instanceof ReplicaReply.EventCreated created) {
             clientReply.created(created);

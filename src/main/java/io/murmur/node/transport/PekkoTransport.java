@@ -16,8 +16,8 @@ import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
 
-/// Manages this node's membership in the Pekko cluster. That cluster transports messages and gives hints about which
-/// nodes are alive, but no part of Murmur waits for it. Thread-safe.
+/// Manages this node's membership in the Pekko cluster. That cluster's view is only reported: no part of Murmur
+/// waits for it, and Murmur's own heartbeats detect failures. Thread-safe.
 public final class PekkoTransport {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
