@@ -60,6 +60,7 @@ public final class AnnouncePace {
         agreed.clear();
         if (intervals > 1) {
             intervals = 1;
+            // Announce within one base interval. Compare durations, because monotonic times may overflow.
             dueNanos = Math.min(dueNanos - now.nanos(), intervalMillis * 1_000_000) + now.nanos();
         }
     }

@@ -40,12 +40,16 @@ public final class ClockCatchUp implements ExchangePhase {
     private static final long REFRESH_MILLIS = 2_000;
 
     private enum Phase {
+        /// Waiting for writes that are still in flight.
         SETTLING,
+        /// Reading this node's clocks.
         ASKING_SELF,
         WAITING_FOR_BUDGET,
         FETCHING,
+        /// A page has arrived, and waits until the previous page is stored.
         HOLDING,
         STORING,
+        /// All pages have arrived. The last objects and adoptions are being stored.
         ENDING,
         DONE
     }
@@ -71,7 +75,9 @@ public final class ClockCatchUp implements ExchangePhase {
     /// The progress of one partition in which events may be missing.
     private static final class PartitionProgress {
         private ReplicaClock own;
+        /// The dots that the peer need not send: those that this node has, and those in `looked`.
         private PartitionClock known = new PartitionClock();
+        /// The dots that the peer has looked up so far. It has sent the objects of those that are still live.
         private final PartitionClock looked = new PartitionClock();
         /// Dots that the merged objects add to the clock anyway.
         private final PartitionClock merged = new PartitionClock();
@@ -91,6 +97,7 @@ public final class ClockCatchUp implements ExchangePhase {
         }
 
         ReplicaClock asKnown() {
+            // The peer ignores the Merkle root and the purge epoch of a request, so both are 0.
             return new ReplicaClock(own.partition(), own.epoch(), 0, 0, known.copy());
         }
     }
@@ -220,6 +227,7 @@ public final class ClockCatchUp implements ExchangePhase {
         if (!context.settings().safeguards().has(Safeguard.ADOPT_WHEN_STORED)) {
             adopt(now, out);
         }
+        // On an idle node, request the next page while this one is being stored.
         if (context.budget().hasNoClients()) {
             fetchNext(now, out);
         } else {

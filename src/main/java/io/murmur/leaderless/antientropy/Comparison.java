@@ -58,6 +58,7 @@ final class Comparison implements ExchangePhase {
     @Override
     public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (reply instanceof SyncReply.HoldingsListed(_, var items, _)) {
+            // The first list is this node's. A second list comes from the peer.
             if (isListed) {
                 difference = ItemList.difference(mine, items);
             } else {
@@ -80,6 +81,7 @@ final class Comparison implements ExchangePhase {
         if (lists && mine.size() > Responder.ITEMS_MAX) {
             isTooLarge = true;
         } else {
+            // A request for 0 symbols asks for the plain list.
             symbols = lists ? 0 : wanted;
             ask(false, symbols, now, out);
         }

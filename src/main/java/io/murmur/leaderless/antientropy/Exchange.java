@@ -33,6 +33,7 @@ final class Exchange {
     private ExchangePhase phase;
     private boolean done;
     private int differing;
+    /// The partitions whose differences the clocks may not explain. [KeyCatchUp] compares their keys.
     private final TreeMap<Integer, FetchedObjects.ReplicaEpochs> suspects = new TreeMap<>();
 
     /// The partitions in which this node may still hold keys that the peer has purged. They are never reported as
@@ -44,6 +45,7 @@ final class Exchange {
     Exchange(ExchangePhase.Context context, ClusterState cluster) {
         this.context = context;
         this.cluster = cluster;
+        // Each node lists the partitions that it shares with the other node.
         this.phase = new Comparison(context, new Scope.Shared(context.peer()), new Scope.Shared(context.self()));
     }
 
@@ -155,6 +157,8 @@ final class Exchange {
         for (Integer partition : clocks.differentDespiteClocks()) {
             suspect(partition, clocks);
         }
+        // Under constant writes the clocks always differ and could hide damage, so compare the keys from time to
+        // time.
         for (Integer partition : clocks.unexplained()) {
             if (context.agreements().isOverdue(context.peer(), partition, now)) {
                 suspect(partition, clocks);

@@ -35,6 +35,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     private final Budget budget;
     private final SyncTimes agreements;
     private final DialogueTable dialogues;
+    /// For each peer, the number of its announcements that were ignored in a row.
     private final TreeMap<NodeId, Integer> skipped = new TreeMap<>();
     private final TreeMap<Long, Purpose> purposes = new TreeMap<>();
     /// The peers that announced a different digest while an exchange with another peer was running. Without this
@@ -137,6 +138,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         purposes.values().removeIf(purpose::replaces);
         long correlation = dialogues.open().next();
         purposes.put(correlation, purpose);
+        // Asking for 0 symbols returns the plain list, with one item for each shared partition.
         out.send(self, new SyncRequest.DescribeHoldings(correlation, new Scope.Shared(purpose.peer()), 0));
     }
 

@@ -28,6 +28,7 @@ final class FetchedObjects {
 
     private final NodeId self;
     private final RequestSender requests;
+    /// The partition of each unanswered request, by correlation id.
     private final TreeMap<Long, Integer> waiting = new TreeMap<>();
     private final TreeSet<Integer> incompletePartitions = new TreeSet<>();
     private long untilNanos;
@@ -76,6 +77,7 @@ final class FetchedObjects {
 
     void adopt(Adoption dots, Now now, Outputs<?> out) {
         Routing routing = routing(dots.partition(), dots.epoch(), now);
+        // The replica adds these dots to its clock in the same way as counters that have no event.
         out.send(self, new ReplicaRequest.FillVoid(routing, dots.actor(), dots.from(), dots.to()));
     }
 
@@ -84,6 +86,7 @@ final class FetchedObjects {
         out.send(self, new ReplicaRequest.Joined(routing(partition, epoch, now)));
     }
 
+    /// Returns the routing of a new request, records that request as pending, and restarts the timeout.
     private Routing routing(int partition, long epoch, Now now) {
         long correlation = requests.correlation();
         waiting.put(correlation, partition);

@@ -30,6 +30,7 @@ final class Fill {
     private final Task task;
     private final ClusterState cluster;
     private ExchangePhase phase;
+    /// Whether all phases are done, so that only replies of the local replica are outstanding.
     private boolean isEnding;
     private boolean failed;
 
@@ -75,6 +76,7 @@ final class Fill {
         }
         List<Integer> done =
                 phase instanceof PurgedKeyCleanup cleanup ? cleanup.partitions() : ((ClockCatchUp) phase).caughtUp();
+        // A fill has a single partition, so an empty list means that the phase could not complete it.
         if (done.isEmpty()) {
             failed = true;
         } else if (task.needsCleanup() && phase instanceof ClockCatchUp) {

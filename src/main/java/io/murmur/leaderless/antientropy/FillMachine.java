@@ -127,6 +127,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     public void on(Input input, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
         if (input instanceof Input.Ticked(var clients, var all)) {
             budget.tick(Math.min(clients, CLIENTS_MAX));
+            // When a quorum change begins or ends, forget the map, so that all partitions are examined again.
             followed = all == catchesUpAll ? followed : null;
             catchesUpAll = all;
             isPaused &= !now.hasReached(pausedUntilNanos);
@@ -208,6 +209,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
 
     /// Starts the next fills. Partitions in the joint stage go first, because their quorums are larger.
     private void beginNext(ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+        // Round-robin order: a partition that has just failed comes last.
         List<Integer> inTurn = new ArrayList<>(open.tailMap(nextPartition).keySet());
         inTurn.addAll(open.headMap(nextPartition).keySet());
         inTurn.removeIf(partition -> caughtUp.containsKey(partition) || running.containsKey(partition));
@@ -250,6 +252,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         var requests = new RequestSender(settings.askAgainMillis(), settings.asksMax(), dialogues.open());
         var context = new ExchangePhase.Context(
                 cluster.self(),
+                // Each failure moves on to another peer.
                 sources.get(progress.failures % sources.size()),
                 settings,
                 requests,

@@ -140,6 +140,7 @@ final class KeyCatchUp implements ExchangePhase {
         long[] mine = comparison.mine().sorted();
         for (int i = 0; i < difference.size(); i++) {
             long item = difference.get(i);
+            // Only an item that differed in both comparisons counts. It is fetched if it is the peer's item.
             if (Arrays.binarySearch(differedBefore, item) >= 0) {
                 isAlike = false;
                 if (Arrays.binarySearch(mine, item) < 0) {
@@ -201,6 +202,7 @@ final class KeyCatchUp implements ExchangePhase {
 
     private void forgetPage(int before) {
         int page = Math.min(ITEMS_PER_PAGE, before);
+        // The received items are already removed. The other items of the page are the first in the set.
         for (int left = page - (before - wanted.size()); left > 0; left--) {
             wanted.removeFirst();
         }

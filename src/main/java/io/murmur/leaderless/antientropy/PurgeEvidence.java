@@ -10,6 +10,7 @@ import java.util.TreeSet;
 /// neither holds nor supersedes the event. Mutable, owned by one [ExchangeMachine].
 final class PurgeEvidence {
 
+    /// For each key and event, the peers that know that the event was purged.
     private final TreeMap<Key, TreeMap<Dot, TreeSet<NodeId>>> peers = new TreeMap<>();
     private final TreeMap<Integer, TreeSet<NodeId>> asked = new TreeMap<>();
 

@@ -53,7 +53,9 @@ final class PurgedKeyCleanup implements ExchangePhase {
         COMPARING,
         LISTING_OWN,
         LISTING_PEERS,
+        /// Reading the local object of a key.
         SHOWING_OWN,
+        /// Reading the peer's object of the same key.
         SHOWING_PEERS,
         DROPPING,
         DONE
@@ -146,6 +148,7 @@ final class PurgedKeyCleanup implements ExchangePhase {
                             now,
                             out);
         } else {
+            // Skip the keys that have the same digest on both nodes.
             keys.forEach(key -> ownKeys.remove(key.key(), key));
             keysLeft.addAll(ownKeys.values());
             showNext(now, out);

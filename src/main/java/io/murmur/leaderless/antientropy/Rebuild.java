@@ -82,8 +82,10 @@ public final class Rebuild {
     /// Records the result of an exchange.
     public void note(ExchangeNotice notice) {
         switch (notice) {
+            // Equal data means that the partitions are both caught up and free of purged keys.
             case ExchangeNotice.Agreed(var peer, var partitions) -> note(peer, partitions, partitions);
             case ExchangeNotice.CaughtUp(var peer, var partitions) -> {
+                // Normally this is not enough, because purged keys may remain. Only tests disable the safeguard.
                 if (!safeguards.has(Safeguard.DROP_PURGED_AFTER_LOSS)) {
                     note(peer, partitions, partitions);
                 }

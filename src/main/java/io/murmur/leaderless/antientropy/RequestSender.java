@@ -30,6 +30,7 @@ public final class RequestSender {
     public RequestSender(long askAgainMillis, int asksMax, Correlations correlations) {
         this.retryPolicy = new RetryPolicy(askAgainMillis, BACKOFF_FACTOR_MAX * askAgainMillis, asksMax);
         this.correlations = correlations;
+        // A placeholder without recipients, so that the field is never null.
         this.poll = new Poll(List.of(), 1, retryPolicy);
     }
 

@@ -29,6 +29,7 @@ final class SyncTimes {
     /// partition is eventually compared.
     void limit(NodeId peer, NavigableMap<Integer, ?> suspects, int max) {
         if (suspects.size() > max) {
+            // Start at the partition where the previous selection stopped, and wrap around.
             List<Integer> ordered = new ArrayList<>(
                     suspects.tailMap(turns.getOrDefault(peer, 0)).keySet());
             suspects.keySet().stream().limit(suspects.size() - ordered.size()).forEach(ordered::add);

@@ -8,7 +8,8 @@ import io.murmur.machine.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the rows of this node's table.
+/// Read access to the objects and index rows that this node has stored. A segment is a range of key hashes, and one
+/// leaf of a partition's Merkle tree.
 public interface Holdings {
 
     /// Returns the object of a key. Returns [StoredObject#ABSENT] if there is none, and null if it is damaged.

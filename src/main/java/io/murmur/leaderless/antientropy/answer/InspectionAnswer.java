@@ -29,7 +29,7 @@ final class InspectionAnswer {
     private final Holdings holdings;
     private final SyncRequest.Inspect request;
     private final SurveyAnswer.Fit first;
-    /// The sums of all segments that are not empty, according to the tree.
+    /// The item of each segment that is not empty according to the tree, by segment.
     private final TreeMap<Integer, Long> expected = new TreeMap<>();
     private final List<Flaw> flaws = new ArrayList<>();
     private int rows;
@@ -56,6 +56,7 @@ final class InspectionAnswer {
                 break;
             }
             held.keys().forEach(this::read);
+            // Skip the segments that are empty in both the table and the tree.
             segment = Math.min(held.next(), nextInTree(segment));
             more = bytes < request.bytesMax() && rows < ROWS_MAX && flaws.size() < FLAWS_MAX;
         }

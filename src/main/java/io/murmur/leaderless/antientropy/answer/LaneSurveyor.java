@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Computes the result of a [Survey] from the state of a lane. Stateless.
+/// Answers a [Survey], which is a query for the clocks and Merkle trees that a lane holds in memory. Stateless.
 ///
 /// It may be called only between two batches, when the state is durable and matches the table. Otherwise a clock
 /// could cover an event whose row does not exist yet, and other nodes would conclude that the event was superseded.
@@ -186,6 +186,8 @@ public final class LaneSurveyor {
                 }
                 budget.take(found.size());
                 living.addAll(found);
+                // If the budget ran out, the range may have more events. It then counts only up to the last event
+                // found.
                 looked.addRange(
                         actor,
                         from,

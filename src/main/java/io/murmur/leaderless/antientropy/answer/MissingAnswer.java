@@ -80,6 +80,7 @@ final class MissingAnswer {
     }
 
     private void report(SurveyAnswer.Missing replica, @Nullable Dot last, PartitionClock unread) {
+        // Not even the first object of this replica fitted into the page, so there is nothing to report.
         if (full && last == null) {
             return;
         }
@@ -87,6 +88,7 @@ final class MissingAnswer {
         boolean complete = replica.all() && !full && unread.isEmpty();
         looked.add(new SyncReply.Looked(
                 replica.partition(), replica.root(), dots.minus(unread), complete, replica.coversKnown()));
+        // If the lane stopped early in this replica, the page ends here too.
         full |= !replica.all();
     }
 }

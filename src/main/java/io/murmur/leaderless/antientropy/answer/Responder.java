@@ -150,6 +150,7 @@ public final class Responder {
         return new SyncReply.KeysListed(correlation, listed);
     }
 
+    /// Lists one page of the keys that are deleted or expired.
     private static SyncReply deadKeys(SyncRequest.ListDead request, Holdings holdings) {
         List<ListedKey> dead = new ArrayList<>();
         long nextEnd = Expiry.NEVER;
@@ -191,6 +192,7 @@ public final class Responder {
                 }
             }
         }
+        // If the size limit was not reached, the reply contains all requested objects that still exist.
         return new SyncReply.ObjectsSent(request.correlation(), objects, bytes < request.bytesMax());
     }
 

@@ -10,7 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The answer of a lane to a [Survey]: its durable state at one moment.
+/// A lane's reply to a [Survey]. It describes the lane's durable clocks or Merkle trees at one moment. An *item* is a
+/// 64-bit digest of one partition or one tree segment ([Items]).
 public sealed interface SurveyAnswer {
 
     /// Items of partitions or segments.
@@ -74,6 +75,7 @@ public sealed interface SurveyAnswer {
             ItemList both = new ItemList();
             both.addAll(items);
             both.addAll(more);
+            // A lane that does not own the partition reports FITS, so any other result wins.
             return new OfInspection(both, fit == Fit.FITS ? other : fit);
         }
         if (left instanceof OfClocks(var clocks) && right instanceof OfClocks(var more)) {

@@ -3,8 +3,9 @@ package io.murmur.leaderless.antientropy.message;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// The part of the Merkle trees that two nodes compare. It is one level of the trees, restricted to the subtrees that
-/// differed one level above.
+/// The part of their Merkle trees that two nodes compare in one request. A comparison narrows down in three levels:
+/// first all shared partitions, then the segments (ranges of key hashes) of the partitions that differ, and then the
+/// keys of the segments that differ.
 public sealed interface Scope {
 
     /// Clock and root of each partition that the receiver shares with `peer`.

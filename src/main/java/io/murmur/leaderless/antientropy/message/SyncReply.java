@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// Replies to a [SyncRequest].
 public sealed interface SyncReply extends SyncMessage {
 
-    /// A sketch with as many symbols as requested.
+    /// A compact summary of the requested items, from which the requester can decode how its own items differ
+    /// ([Sketch]). An item is a 64-bit digest of a partition, a segment or a key.
     record HoldingsSketched(long correlation, Sketch sketch) implements SyncReply {}
 
     /// A plain list of items, in any order.
@@ -20,14 +21,16 @@ public sealed interface SyncReply extends SyncMessage {
     /// @param applied number of dots applied in the partitions of [Scope.Shared]; 0 for other scopes
     record HoldingsListed(long correlation, ItemList items, long applied) implements SyncReply {}
 
+    /// The clocks and Merkle roots of the requested partitions.
     record ClocksShown(long correlation, List<ReplicaClock> clocks) implements SyncReply {
         public ClocksShown {
             clocks = List.copyOf(clocks);
         }
     }
 
-    /// Live events with their objects, and the dots that were looked up. If a dot was looked up but is in no
-    /// object, it is void or was superseded by another event in the sender's clock.
+    /// One page of the events that the requester lacks, with their objects, and the dots that the sender looked up.
+    /// An event is *live* if no later write has superseded it. If a dot was looked up but is in no object, it never
+    /// had an event, or another event in the sender's clock has superseded it.
     ///
     /// @param replicas the results in the order of the request. The last ones are omitted if the page is full
     record MissingSent(long correlation, List<KeyedObject> objects, List<Looked> replicas) implements SyncReply {

@@ -12,9 +12,11 @@ public sealed interface SyncRequest extends SyncMessage {
     /// in requests to itself.
     int LIST_WHOLE = -1;
 
-    /// Requests the items of a scope.
+    /// Requests the items of a scope. An item is a 64-bit digest of one partition, one Merkle tree segment or one
+    /// key.
     ///
-    /// @param symbols the number of symbols of the sketch, or 0 for a plain list of items
+    /// @param symbols the size of the requested [io.murmur.leaderless.merkle.Sketch] in symbols, or 0 for a plain
+    ///     list of items
     record DescribeHoldings(long correlation, Scope scope, int symbols) implements SyncRequest {}
 
     /// Requests the clocks of these partitions.
@@ -58,7 +60,8 @@ public sealed interface SyncRequest extends SyncMessage {
     /// Requests the replica's state of a key.
     record ShowKey(long correlation, int partition, Key key) implements SyncRequest {}
 
-    /// Requests the same as [ShowKey], and also how the object reached the replica.
+    /// Requests the replica's object and clock for a key, and how the object reached the replica. `murmur explain`
+    /// sends it.
     record ExplainKey(long correlation, int partition, Key key) implements SyncRequest {}
 
     /// Asks the replica to read and check one page of a partition's rows, starting at `segment`.

@@ -56,6 +56,7 @@ final class Pull {
         failed |= context.failure(now) != null;
         if (!failed) {
             catchUp.advance(now, out);
+            // Advancing may itself have failed.
             failed = context.failure(now) != null;
         }
     }

@@ -92,6 +92,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     private void onNotification(NodeId from, SyncMessage.Unpushed unpushed, Now now, Outputs<ExchangeNotice> out) {
         PeerPulls pulls = pullsByPeer.get(from);
         if (pulls != null && !isRunning(pulls, unpushed)) {
+            // Replace any queued notification: the peer has only one pending, so the older one is obsolete.
             pulls.next = unpushed;
             startNext(from, pulls, now, out);
         }
@@ -140,6 +141,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     private void confirmed(NodeId from, SyncMessage.Pulled pulled, Now now, Outputs<ExchangeNotice> out) {
         PullNotice notice = notices.get(from);
         long lag = notice == null ? -1 : notice.confirmed(pulled.correlation(), now, out);
+        // A negative value means that the confirmation matches no pending notification.
         if (lag >= 0) {
             out.publish(new ExchangeNotice.Pulled(from, lag));
         }

@@ -41,6 +41,7 @@ final class PullNotice {
     void written(List<Integer> partitions, ClusterState cluster, Now now, Outputs<?> out) {
         for (Integer partition : partitions) {
             if (cluster.isReplica(partition) && cluster.partitionMap().isReplica(peer, partition)) {
+                // Keep the time of the oldest unannounced write. The replication lag is measured from it.
                 unannouncedSinceNanos = unannounced.isEmpty() ? now.nanos() : unannouncedSinceNanos;
                 unannounced.add(partition);
             }
