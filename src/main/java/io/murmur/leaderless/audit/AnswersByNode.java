@@ -48,6 +48,7 @@ final class AnswersByNode<P extends Comparable<P>> {
         for (P item : items) {
             SortedMap<NodeId, @Nullable Long> here = of(item, replicas.apply(item));
             boolean differ = here.values().stream().distinct().count() > 1;
+            // A difference that has changed since the previous listing comes from a write in flight.
             if (differ && Objects.equals(here, before.of(item, replicas.apply(item)))) {
                 lasting.add(item);
             }

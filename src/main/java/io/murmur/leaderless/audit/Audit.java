@@ -76,6 +76,7 @@ public final class Audit implements PeerInquiry<AuditReport> {
         if (phase instanceof RowReadCheck reading) {
             reading.breakOff();
         } else if (phase instanceof ClockComparison && plan.reads()) {
+            // The row check was requested but has not begun, so no partition counts as read.
             context.findings().cases().forEach(AuditFindings.PartitionFindings::leaveUnread);
         }
     }

@@ -29,6 +29,7 @@ final class AuditFindings {
         private final SortedMap<NodeId, Statement> statements = new TreeMap<>();
         private final List<Found> flaws = new ArrayList<>();
         private List<DifferingKey> keys = List.of();
+        /// The verdict so far. A partition counts as different until its replicas have reported equal data.
         private Verdict verdict = Verdict.DIFFERENT;
         private boolean isChanging;
         private boolean isUnread;
@@ -92,6 +93,7 @@ final class AuditFindings {
         void recordDifferingKeys(List<DifferingKey> differing, boolean isLasting) {
             isSearchDone = true;
             keys = differing;
+            // Nothing differed for long, and the clocks kept moving: client writes explain the difference.
             if (!isLasting && differing.isEmpty() && verdict == Verdict.DIFFERENT && isChanging) {
                 verdict = Verdict.UNSETTLED;
             }

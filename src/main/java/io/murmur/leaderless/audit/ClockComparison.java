@@ -85,6 +85,7 @@ final class ClockComparison implements AuditPhase {
         if (!waitingFor.isEmpty()) {
             return;
         }
+        // The timeout starts after the first round, so that waiting for a silent node does not use it up.
         if (!hasLooked) {
             hasLooked = true;
             untilNanos = now.nanosAfterMillis(context.settings().clockTimeoutMillis());
@@ -94,6 +95,7 @@ final class ClockComparison implements AuditPhase {
         nextRoundNanos = now.nanosAfterMillis(context.settings().pauseMillis());
     }
 
+    /// Sets the partition's verdict and returns true if all replicas that replied in this round have equal data.
     private boolean isJudged(Integer partition) {
         var statement = round.getOrDefault(partition, new TreeMap<>()).values();
         long states = statement.stream()

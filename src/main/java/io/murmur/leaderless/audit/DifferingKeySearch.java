@@ -98,6 +98,7 @@ final class DifferingKeySearch implements AuditPhase {
         for (NodeId replica : waitForReplicasOf(batch.keySet())) {
             Scope scope = new Scope.Segments(
                     batch.keySet().stream().filter(isOwnedBy(replica)).toList());
+            // Asking for 0 symbols returns the plain list of segments instead of a sketch.
             context.requests()
                     .ask(replica, correlation -> new SyncRequest.DescribeHoldings(correlation, scope, 0), now, out);
         }
@@ -206,6 +207,8 @@ final class DifferingKeySearch implements AuditPhase {
         nextBatch(now, out);
     }
 
+    /// Selects the segments whose keys are listed: those with damage and those that still differ, up to a limit for
+    /// each partition.
     private SortedSet<Place<Integer>> segmentsToList() {
         SortedSet<Place<Integer>> found = new TreeSet<>();
         for (AuditFindings.PartitionFindings each : batch.values()) {

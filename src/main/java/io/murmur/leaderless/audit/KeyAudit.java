@@ -77,6 +77,7 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
 
     @Override
     public KeyReport report() {
+        // Report the replies in the order of the partition map, not in the order of the node ids.
         List<KeyReport.Shown> inOrder = replicas.stream()
                 .flatMap(replica ->
                         shown.values().stream().filter(each -> each.replica().equals(replica)))

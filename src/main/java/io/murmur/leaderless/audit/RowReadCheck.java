@@ -49,6 +49,7 @@ final class RowReadCheck implements AuditPhase {
 
     private boolean isOver(NodeId node, Reader reader) {
         if (!context.isResponsive(node)) {
+            // This clears the replica's remaining partitions, so the replica counts as finished.
             leaveUnread(reader);
         }
         return reader.partitions.isEmpty();
