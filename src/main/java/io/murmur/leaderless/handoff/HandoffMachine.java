@@ -112,6 +112,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     }
 
     private boolean isCheckDue(long epoch, Now now) {
+        // In the first epoch no replica has moved yet, so only a sloppy quorum can have left data here.
         boolean mayKeepSome = epoch > 1 || settings.namespaces().current().anySloppy();
         return mayKeepSome && (epoch != checkedEpoch || now.hasReached(nextCheckNanos));
     }
@@ -133,6 +134,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         emptied.clear();
         for (ReplicaClock clock : clocks) {
             long own = clock.clock().appliedOf(self).contiguousTo();
+            // A Merkle root of 0 means that the partition has no rows.
             if (clock.root() != 0 || own > accountedFor.getOrDefault(clock.partition(), 0L)) {
                 due.add(clock);
             } else if (isLeaving(clock.partition(), cluster)) {
@@ -156,6 +158,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
                 accountedFor.put(ended.partition(), ended.ceiling());
             }
             if (ended.hasDroppedAll()) {
+                // Check again at once, so that the emptied partition is reported and its move can finish.
                 nextCheckNanos = now.nanos();
             }
         }

@@ -71,6 +71,7 @@ final class HandoffRound {
     private final HandoffSettings settings;
     private final ReplicaClock own;
     private final int quorum;
+    /// The counter of the last event that this node created before the round.
     private final long ceiling;
     private final TreeSet<NodeId> participants = new TreeSet<>();
     private Poll poll = new Poll(List.of(), 0, RetryPolicy.fixedInterval(0, 0));
@@ -84,7 +85,8 @@ final class HandoffRound {
     /// The counter of this node's events up to which no gaps are filled. Either the replicas have no gap there, or
     /// filling is unsafe because rows were already released.
     private long known;
-    /// The value of `known` according to this process's own history, or null if only the replicas can provide it.
+    /// The value of `gapFreeCounter` according to this process's own history, or null if only the replicas can
+    /// provide it.
     private @Nullable Long accountedFor;
     /// For each replica, the counter up to which it has all of this node's events. At most `ceiling`.
     private final TreeMap<NodeId, Long> gapless = new TreeMap<>();
@@ -118,6 +120,7 @@ final class HandoffRound {
     /// @param earlierCeiling the ceiling of this process's last round that accounted for all events, or null if
     ///     there was none
     void begin(List<NodeId> replicas, Mode how, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
+        // Releasing a key raises the purge epoch.
         boolean hasReleasedNothing = own.purgeEpoch() == 0;
         accountedFor = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
         mode = how;
@@ -196,6 +199,7 @@ final class HandoffRound {
             return;
         }
         List<Long> ascending = gapless.values().stream().sorted().toList();
+        // The highest counter that at least a quorum of replicas has reached.
         long ofQuorum = ascending.get(ascending.size() - quorum);
         // Knowledge that fewer than a quorum of replicas have is not safe, because they may leave or lose a disk. But
         // those replicas may be the only ones that know which events were already released.
@@ -296,6 +300,7 @@ final class HandoffRound {
         } else if (phase == Phase.RELEASING) {
             end(out);
         } else if (unread) {
+            // A key could not be read, so the replicas may lack a live event. Their gaps must not be filled.
             startPass(Phase.RELEASING, now, out);
         } else {
             fill(now, out);

@@ -53,6 +53,7 @@ final class KeyHandoff {
     private final Key key;
     private final List<NodeId> replicas;
     private final Correlations correlations;
+    /// For each local sibling, the number of replicas that know it to be purged.
     private final TreeMap<Dot, Integer> purgeReports = new TreeMap<>();
     private StoredObject object = StoredObject.ABSENT;
     private Phase phase = Phase.LOADING;
@@ -152,6 +153,7 @@ final class KeyHandoff {
         }
         object = held;
         if (!object.isKnown()) {
+            // The key no longer exists on this node, so there is nothing to deliver.
             phase = Phase.DONE;
         } else if (plan.releases() && !plan.settings().safeguards().has(Safeguard.RELEASE_AFTER_HANDOFF)) {
             release(ObjectDigest.contentOf(object), now, out);
