@@ -73,6 +73,7 @@ public final class ItemList {
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes end too early
     public static ItemList readFrom(BytesReader in) {
+        // Limit the count to what the remaining bytes can hold.
         int count = in.count(in.remaining() / Long.BYTES);
         ItemList list = new ItemList();
         for (int i = 0; i < count; i++) {

@@ -16,6 +16,7 @@ public final class MerkleTree {
 
     public static final int SEGMENTS = 1 << SEGMENT_BITS;
 
+    /// The first byte of an encoded tree is `EMPTY`, or `FILLED` if the sums of the segments follow.
     private static final int EMPTY = 0;
     private static final int FILLED = 1;
     private static final long[] NONE = new long[0];
@@ -46,6 +47,7 @@ public final class MerkleTree {
         if (before == after) {
             return;
         }
+        // Replace the key's old item with its new item. The sums wrap around modulo 2^64.
         long change = (after == 0 ? 0 : itemOf(keyHash, after)) - (before == 0 ? 0 : itemOf(keyHash, before));
         if (sums.length == 0) {
             sums = new long[SEGMENTS];

@@ -69,6 +69,7 @@ public final class Sketch {
     }
 
     private static int checkOf(long item) {
+        // The constant is an arbitrary seed: "merkle" in ASCII.
         return (int) (Mix.mix(item, 0x6D65726B6C65L) >>> 32);
     }
 
@@ -76,6 +77,7 @@ public final class Sketch {
     /// grows with the index, so that symbol i contains an item with probability 1 / (1 + i/2) (section 4.2 of the
     /// paper).
     private static int nextIndex(int index, long random) {
+        // Turn the top 53 bits into a uniformly distributed number in (0, 1].
         double uniform = ((random >>> 11) + 1) * 0x1p-53;
         double step = Math.ceil((index + 1.5) * (1 / Math.sqrt(uniform) - 1));
         return step < SYMBOLS_MAX ? index + Math.max(1, (int) step) : SYMBOLS_MAX;
@@ -114,9 +116,12 @@ public final class Sketch {
             logs += Math.log1p(-1 / (1 + index / 2.0));
         }
         int counted = sums.length - from;
+        // Solve (share of empty symbols) = (1 - p)^items for the number of items, with the mean of log(1 - p).
         return empty == 0 || from == 0 ? 0 : (int) Math.round(Math.log((double) empty / counted) / (logs / counted));
     }
 
+    /// Decodes the items by repeatedly removing one that is alone in a symbol. The size limit ends the loop if the
+    /// sketch is corrupt.
     private ItemList peel() {
         ItemList found = new ItemList();
         boolean more = true;
