@@ -94,6 +94,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     @Override
     public void on(CoordinatorInput input, ClusterState cluster, Now now, Outputs<Outcome> outputs) {
+        // An identity check is enough: the cluster state is replaced, never changed.
         if (cluster != targets.cluster()) {
             targets = new Targets(cluster, namespaces, settings.safeguards());
         }
@@ -128,6 +129,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 tick(request, now);
             }
         });
+        // This adds and removes requests, so it must not happen during the sweep.
         outdated.forEach(request -> continueInCurrentEpoch(request, now));
         out.setTrace(null);
         gapNotices.sweep(notice -> notice.tick(now, out));
@@ -218,6 +220,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 if (preferredNodes.isEmpty()) {
                     execute(ofKey, new Submission(target, ticket, seenBySession(ofKey)), reachable, now);
                 } else {
+                    // If none of the preferred nodes executes the operation, this node does.
                     forward(target, ticket, new ForwardMachine.Route(preferredNodes, true), ofKey, now);
                 }
             }
@@ -393,6 +396,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             machine.onResult(
                     from, result.outcome(), targets.isMoving(machine.ticket().target()), now, out);
             removeIfDone(requests, result.correlation(), machine);
+            // If the epoch has changed, this node may no longer be a replica, so select the replicas again.
             if (machine.shouldExecuteLocally()
                     && targets.isOutdated(machine.ticket().target())) {
                 submit(machine.ticket(), machine.operation(), now);
@@ -460,6 +464,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         if (machine instanceof WriteMachine write && write.localRefusal() != null) {
             forward(write, write.localRefusal(), now);
         } else if (ticket != null && ticket.scanRead() != null) {
+            // This read belongs to a scan, and may have been the last one that the scan was waiting for.
             ScanMachine page = ticket.scanRead().scanMachine();
             removeIfDone(requests, page.correlation(), page);
         } else if (replied.reply() instanceof ReplicaReply.StaleEpoch && isOutdated(machine, now)) {

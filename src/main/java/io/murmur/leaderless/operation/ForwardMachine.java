@@ -49,7 +49,8 @@ final class ForwardMachine implements RequestMachine {
 
     /// Creates the request. Nothing is sent until [#begin] is called.
     ///
-    /// @param startOf returns the current [ClusterState#startOf] of a node
+    /// @param startOf returns a number that identifies the running process of a node, or [ClusterState#SILENT] if
+    ///     the node is not responding
     ForwardMachine(Route route, Ticket ticket, PeerMessage.Forward forward, ToLongFunction<NodeId> startOf) {
         this.startOf = startOf;
         this.route = route;
@@ -118,6 +119,7 @@ final class ForwardMachine implements RequestMachine {
             return;
         }
         if (forward.operation().isWrite()) {
+            // The silent node may still execute the write, so it must not be sent to another node.
             end(now, out);
         } else if (asked < route.replicas().size() && ticket.hasTimeLeft(now)) {
             askNext(now, out);

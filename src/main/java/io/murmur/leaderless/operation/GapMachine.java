@@ -36,6 +36,7 @@ final class GapMachine implements RequestMachine {
         List<NodeId> replicas = target.replicas();
         this.poll = new Poll(
                 replicas, replicas.size(), RetryPolicy.fixedInterval(limits.resendMillis(), limits.voidAttemptsMax()));
+        // The local replica has reported the gap, so it needs no notice.
         poll.agree(target.self());
     }
 

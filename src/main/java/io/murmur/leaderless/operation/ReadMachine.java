@@ -119,6 +119,7 @@ final class ReadMachine implements RequestMachine {
         heldBytes += reply.objectBytes();
         switch (reply) {
             case ReplicaReply.Held _, ReplicaReply.HeldBehind _, ReplicaReply.HeldDigest _
+            // A fallback node may hold a purged object, so its reply counts as "no object".
             when isFallback && !trustsFallbacks -> onObject(from, StoredObject.ABSENT, false, now, out);
             case ReplicaReply.Held(_, var object) -> onObject(from, object, false, now, out);
             case ReplicaReply.HeldBehind(_, var object) -> onObject(from, object, true, now, out);
@@ -190,18 +191,22 @@ final class ReadMachine implements RequestMachine {
         if (repairing != null || replies.quorum() < level.readQuorum()) {
             return;
         }
+        // No replica so far has all events that the session has seen, so ask one more.
         if (replies.areAllBehind() && replies.count() < target.replicas().size()) {
             askUpTo(replies.asked() + 1, now, out);
             return;
         }
         if (replies.areAllBehind() && target.awaitsRows() && safeguards.has(Safeguard.WAIT_FOR_LEAVING_REPLICA)) {
+            // The missing events may still be on a replica that is leaving, so keep waiting.
             return;
         }
         List<NodeId> differing = replies.merge();
+        // These replicas sent only a digest, which does not match. Request their whole objects.
         differing.forEach(replica -> replies.ask(replica, true, ticket.remainingMillis(now), out));
         if (!differing.isEmpty()) {
             return;
         }
+        // A value of this round was superseded in the previous round. It may be a deleted value that has come back.
         if (previousObjects.stream().anyMatch(replies::hasValueSupersededIn)) {
             restart(now, out);
         } else if (replies.holders() == replies.count() || !safeguards.has(Safeguard.READ_REPAIR)) {

@@ -50,6 +50,7 @@ final class RequestTable {
         this.machines = new RequestMachine[capacity];
         this.generations = new int[capacity];
         this.free = new int[capacity];
+        // Push the indexes in descending order, so that the lowest is used first and sweeps stay short.
         for (int index = capacity - 1; index >= 0; index--) {
             free[freeCount++] = index;
         }
@@ -83,6 +84,7 @@ final class RequestTable {
     @Nullable
     RequestMachine find(long correlation) {
         int index = (int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1);
+        // Clear the phase bits. Comparing the rest also checks the table and the generation.
         long phaseless = correlation >>> INDEX_SHIFT << INDEX_SHIFT;
         return index < machines.length && correlation(index) == phaseless ? machines[index] : null;
     }

@@ -67,6 +67,7 @@ final class ScanMachine implements RequestMachine {
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
         wallMillis = now.wallMillis();
+        // While a replica moves, the quorum must hold among both the old and the new replicas, so ask one more.
         int beyondQuorum = target.voters().isJoint() ? 1 : 0;
         for (int asked = 0;
                 asked
@@ -81,6 +82,7 @@ final class ScanMachine implements RequestMachine {
     private void askNext(Now now, Outputs<Outcome> out) {
         retryNanos = now.nanosAfterMillis(limits.resendMillis());
         List<NodeId> preferred = parameters.preferred();
+        // Go round the list, and skip the replicas that have already sent their page.
         while (pages.containsKey(preferred.get(next % preferred.size()))) {
             next++;
         }

@@ -38,6 +38,7 @@ public final class TracedOutputs implements Outputs<Outcome> {
     @Override
     public void send(NodeId receiver, Message message, int waitsMillis) {
         OperationTrace current = trace;
+        // The last argument says whether the receiver is another coordinator, rather than a replica.
         if (current != null && message instanceof ReplicaRequest request) {
             current.ask(receiver, request.routing().correlation(), false);
         } else if (current != null && message instanceof PeerMessage.Forward forward) {

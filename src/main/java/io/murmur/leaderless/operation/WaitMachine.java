@@ -47,6 +47,7 @@ final class WaitMachine implements RequestMachine {
 
     @Override
     public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+        // A replica that lacks some of the events replies with `HeldBehind` instead.
         boolean holdsAll = reply instanceof ReplicaReply.Held || reply instanceof ReplicaReply.HeldDigest;
         if (holdsAll && poll.agree(from) && poll.isEnough()) {
             end(now, out);

@@ -272,6 +272,8 @@ final class WriteMachine implements RequestMachine {
                 event.markRepeated();
                 ReplicaRequest.Merge whole = whole(lookup.object(), List.of());
                 replicate(whole, VersionVector.EMPTY, now, out);
+                // Replication sends only to the other replicas, but the local replica may lack the earlier attempt
+                // too.
                 out.send(target.self(), whole);
             }
             case FORGOTTEN -> ticket.fail(Failure.UNKNOWN, out);
@@ -319,6 +321,7 @@ final class WriteMachine implements RequestMachine {
         if (event.resolveRefusal(refusal, from, out)) {
             return;
         }
+        // A retry of this write has already reached the local replica, and may have been executed elsewhere.
         if (refusal == Refusal.LOOKED_UP && firstAttempt == Attempt.FORWARDED) {
             lookUp(now, out);
         } else if (!event.isCreated() && from.equals(target.self())) {
@@ -377,6 +380,7 @@ final class WriteMachine implements RequestMachine {
         boolean isFirst = event.number() == Replication.FIRST;
         clientReply.count(effect, level.conflict(), isFirst);
         mustRevert |= isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.UNDO_WRONG_TYPE);
+        // The second event has reverted the first, so the client can be told that the type is wrong.
         if (mustRevert && event.number() == Replication.SECOND) {
             ticket.fail(Failure.WRONG_TYPE, out);
         } else if (!mustRevert && !needsSecondRound(effect)) {

@@ -40,6 +40,7 @@ public record BrokerFrame(long boot, long stream, long sequence, Value segment, 
                 in.varint(),
                 in.varint(),
                 Value.ofOwned(in.bytes()),
+                // A flag: `count(1)` accepts only 0 and 1.
                 in.count(1) == 1,
                 new Receipt(in.i64(), in.varint(), in.varint(), in.varint()));
     }

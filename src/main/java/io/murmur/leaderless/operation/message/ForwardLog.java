@@ -38,6 +38,7 @@ public final class ForwardLog {
             } else if (number <= highest - WINDOW || has(number)) {
                 return false;
             }
+            // Java uses only the low six bits of the shift distance, which select the bit within the word.
             seen[word(number)] |= 1L << number;
             return true;
         }

@@ -41,6 +41,7 @@ public final class ForwardedOperations {
 
     /// Returns a message with the next serial number that forwards `operation`.
     public PeerMessage.Forward next(long correlation, ClientOperation operation, boolean isDetailed) {
+        // The timeout of 0 is a placeholder. It is set when the message is sent.
         return new PeerMessage.Forward(correlation, new PeerMessage.Serial(stream, sent++), operation, 0, isDetailed);
     }
 

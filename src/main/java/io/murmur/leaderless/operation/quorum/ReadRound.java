@@ -71,6 +71,7 @@ public final class ReadRound {
     /// Asks further replicas until `count` replicas have been asked.
     public void askUpTo(int count, int timeoutMillis, Outputs<?> out) {
         for (; asked < count && asked < request.preferred().size(); asked++) {
+            // Only the first replica must send a large object. The others send its digest.
             ask(request.preferred().get(asked), asked == 0, timeoutMillis, out);
         }
     }
@@ -80,6 +81,7 @@ public final class ReadRound {
         asked = request.preferred().size();
         for (NodeId replica : request.preferred()) {
             if (!objects.containsKey(replica) || behind.contains(replica)) {
+                // If a digest has arrived but has not settled the read, ask for the whole object.
                 ask(replica, digests.containsKey(replica), timeoutMillis, out);
             }
         }
@@ -114,6 +116,7 @@ public final class ReadRound {
     ///
     /// @return false if the digest is redundant, because the replica's object has already arrived
     public boolean addDigest(NodeId from, ObjectDigest digest) {
+        // A digest replaces an earlier object only if the replica was behind the session then.
         if (objects.containsKey(from) && !behind.remove(from)) {
             return false;
         }
@@ -197,6 +200,7 @@ public final class ReadRound {
     /// Returns whether the replica holds the merged object.
     public boolean isHeldBy(NodeId replica) {
         StoredObject object = objects.get(replica);
+        // Once all differing digests have been replaced by objects, each remaining digest matches the merged object.
         return digests.containsKey(replica) || (object != null && object.equals(merged));
     }
 

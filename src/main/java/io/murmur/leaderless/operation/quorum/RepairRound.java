@@ -38,6 +38,7 @@ public final class RepairRound {
         this.holders = new Tally(target.voters());
         this.purged = new Tally(target.voters());
         for (NodeId replica : target.replicas()) {
+            // Fallback nodes are not repaired, so they count as holders from the start.
             if (replies.isHeldBy(replica) || target.fallbacks().contains(replica)) {
                 holders.add(replica);
             } else if (isRequired.test(replica)) {

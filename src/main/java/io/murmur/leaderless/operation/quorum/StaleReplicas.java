@@ -44,6 +44,7 @@ public final class StaleReplicas {
         // the replica is still stale.
         double known = before.isStale(now) ? before.share() : Math.min(before.share(), STALE_SHARE);
         double share = known + WEIGHT * ((isBehind ? 1 : 0) - known);
+        // Forget a replica whose average is nearly zero, so that the map is empty in a healthy cluster.
         if (share < WEIGHT / 2) {
             lags.remove(replica);
         } else {

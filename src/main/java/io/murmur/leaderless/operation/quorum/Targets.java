@@ -120,6 +120,7 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
             return List.of();
         }
         List<NodeId> all = inContactOrder(target);
+        // If this node is not in the list, the index is -1 and the result is empty.
         return all.subList(0, Math.max(0, all.indexOf(cluster.self())));
     }
 

@@ -27,6 +27,7 @@ import java.util.List;
 /// anti-entropy has resolved the difference (found by simulation). This class is mutable.
 public final class CatchUp implements WritePhase {
 
+    /// The phase numbers in correlation ids. The other phases of a write use the numbers 0 to 5.
     private static final int ASKING = 6;
     private static final int MERGING = 7;
 
@@ -95,6 +96,7 @@ public final class CatchUp implements WritePhase {
         return switch (reply) {
             case ReplicaReply.Held _, ReplicaReply.HeldDigest _, ReplicaReply.Stored _
             when isLocal -> Progress.CAUGHT_UP;
+            // Another replica has all events of the session, so its object is enough.
             case ReplicaReply.Held(_, var object) -> {
                 merged = merge.merge(merged, object);
                 number = MERGING;
@@ -116,6 +118,7 @@ public final class CatchUp implements WritePhase {
     private Progress onBehindReply(NodeId from, StoredObject object) {
         merged = merge.merge(merged, object);
         behind.add(from);
+        // If all replicas are behind, the missing events no longer exist, unless a former replica still has them.
         number = behind.count() == target.replicas().size() && !target.awaitsRows() ? MERGING : ASKING;
         boolean isNext = number == MERGING || !asksAll;
         asksAll = true;

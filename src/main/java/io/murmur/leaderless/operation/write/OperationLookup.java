@@ -76,6 +76,7 @@ public final class OperationLookup implements WritePhase {
     /// Otherwise a single node could block retries for an hour, if it lost its data while its clock was ahead
     /// (found by simulation).
     private boolean isComplete() {
+        // Even if a replica remembers the operation, wait for enough replies, so that the merged object is current.
         return seen ? poll.agreed() >= needed : isNew() || mayBeForgotten();
     }
 

@@ -73,6 +73,7 @@ public final class Replication implements WritePhase {
         ReplicaRequest.Merge merge = Objects.requireNonNull(whole);
         message = merge;
         int bytes = merge.object().encoded().length;
+        // A delta cannot save more bytes than the object has, so small objects skip computing it.
         if (!before.isEmpty() && bytes >= savedBytesMin) {
             ReplicaRequest.MergeChange change = Changes.of(merge, before);
             message = bytes - change.change().encoded().length < savedBytesMin ? merge : change;

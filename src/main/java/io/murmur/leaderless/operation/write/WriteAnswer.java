@@ -37,6 +37,7 @@ public final class WriteAnswer {
         if (isFirst) {
             first = effect;
             number = effect.replyNumber(rule, found);
+        // If the first event still counts after the second round, its number remains correct.
         } else if (first == null || !first.isStillCountedIn(effect)) {
             number = effect.replyNumberAfterSecondRound(number, rule, found);
         }
