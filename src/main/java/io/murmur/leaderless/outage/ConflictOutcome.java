@@ -23,6 +23,7 @@ public enum ConflictOutcome {
 
     /// Determines the state from the key's object.
     public static ConflictOutcome of(StoredObject object, ConflictRule rule) {
+        // Count only whole values. Elements and increments are merged, and do not compete.
         long values = object.siblings().stream()
                 .filter(sibling -> sibling.value() != null && sibling.part() == null)
                 .count();

@@ -135,6 +135,7 @@ public final class OutageLog {
             return;
         }
         if (ongoing != null && !ongoing.sinceStart) {
+            // The peer was lost again while healing, so the same outage continues.
             ongoing.untilMillis = Outage.NOT_YET;
             ongoing.unsettled.addAll(unsettled(peer));
             return;
