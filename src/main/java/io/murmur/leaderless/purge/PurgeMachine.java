@@ -223,6 +223,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     }
 
     private void replied(NodeId from, ReplicaReply reply, Now now, Outputs<PurgeNotice> out) {
+        // Clear the phase bit to get the round's id. This works because the number of phases is a power of two.
         long correlation = reply.correlation() & -PurgeRound.PHASES;
         PurgeRound round = rounds.get(correlation);
         if (round != null) {
@@ -240,6 +241,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
             case PurgeSubject.DeadKey(var key) -> ended(round, key.partition(), now, out);
             case PurgeSubject.LostEvents events -> {
                 lost.remove(events);
+                // The range reaches the last possible counter, so the writer can never have another event.
                 if (round.isPurged() && events.to() == PartitionClock.LAST_COUNTER) {
                     out.publish(new PurgeNotice.Retired(events.partition(), events.actor()));
                 }
@@ -298,6 +300,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
             dead.scanAfter(page.nextEnd(), now);
             nextSegment = page.nextSegment();
             if (nextSegment >= MerkleTree.SEGMENTS || dead.isFull()) {
+                // The next scan continues at this segment, or at 0 if this scan has reached the end.
                 dead.endScan(nextSegment % MerkleTree.SEGMENTS, now);
                 nextSegment = MerkleTree.SEGMENTS;
             }

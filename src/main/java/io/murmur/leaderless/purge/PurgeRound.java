@@ -66,6 +66,7 @@ final class PurgeRound {
 
     private ReplicaRequest request() {
         Routing routing =
+                // Each phase has its own correlation id, so that a late vote is not taken for a confirmation.
                 new Routing(correlation + (phase == Phase.VOTING ? 0 : 1), subject.partition(), replicas.epoch());
         return phase == Phase.VOTING ? subject.voteRequest(routing) : subject.executeRequest(routing);
     }
@@ -91,6 +92,7 @@ final class PurgeRound {
     /// and then lost its data. Any replica with which that node has compared its data since then knows its new
     /// incarnation. Any other replica still holds the delete, which the node will fetch from it.
     private void voted(NodeId from, ReplicaReply.PurgeVoted voted, Now now, Outputs<?> out) {
+        // The first vote sets the value that all later votes must match.
         incarnations = poll.agreed() == 0 ? voted.incarnations() : incarnations;
         boolean agree = incarnations == voted.incarnations() && incarnations != ClusterState.UNKNOWN;
         poll.agree(from);

@@ -54,6 +54,7 @@ final class Tombstones {
         if (waiting.containsKey(key.key())) {
             waiting.put(key.key(), key);
         } else if (isFull()) {
+            // Drop the key. The earliest permitted scan will find it again.
             scanIn(0, now);
         } else {
             waiting.put(key.key(), key);
@@ -70,11 +71,13 @@ final class Tombstones {
         return waiting.size() + inFlight;
     }
 
-    /// Returns the next keys to purge. The list is empty while other keys of this partition are being purged.
+    /// Returns the next *wave*: a batch of keys that are purged together. The list is empty while other keys of
+    /// this partition are being purged.
     List<ListedKey> nextWave(int max, Now now) {
         if (waiting.isEmpty() || inFlight > 0 || !now.hasReached(waveNanos) || isWaitingForTrial(now)) {
             return List.of();
         }
+        // While a replica is behind, try a single key.
         int size = behind.isEmpty() ? Math.min(max, settings.waveKeysMax()) : 1;
         List<ListedKey> wave = waiting.values().stream().limit(size).toList();
         for (ListedKey key : wave) {
@@ -155,6 +158,7 @@ final class Tombstones {
     int beginScan(Now now) {
         scanNanos = now.nanosAfterMillis(settings.everyMillis());
         if (nextSegment > 0) {
+            // This scan skips the first segments, so another scan must follow soon.
             scanIn(0, now);
         }
         return nextSegment;
