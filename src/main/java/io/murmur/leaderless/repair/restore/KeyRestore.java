@@ -38,6 +38,7 @@ final class KeyRestore {
     private final Key key;
     private final RestoreSettings settings;
     private final Correlations correlations;
+    /// The time after which no write that was in flight when the damage was found can still be acknowledged.
     private final long settledNanos;
     private final ObjectMerge merge;
     private Phase phase = Phase.WAITING;
@@ -125,6 +126,7 @@ final class KeyRestore {
     /// number, because only the replies of all replicas show everything that is left of the row.
     private void storeWhenAnswered(Now now, Outputs<RestoreNotice> out) {
         if (poll.isOver() && poll.isEnough()) {
+            // Only then may the lane treat an event that no replica has sent as lost.
             boolean isAll = poll.isUnanimous() && now.hasReached(settledNanos);
             phase = Phase.STORING;
             dueNanos = now.nanosAfterMillis(settings.answerMillis());

@@ -14,8 +14,9 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Correlations;
 import java.util.List;
 
-/// The state machine for scrub. It reads the partitions of one node in an endless cycle, page by page. For each page
-/// it waits until the page is due, and then asks this node to read and check it.
+/// The state machine for scrub, the background task that checks stored rows for corruption. It reads the partitions
+/// of one node in an endless cycle, page by page. For each page it waits until the page is due, and then asks this
+/// node to read and check it.
 ///
 /// The first partition is chosen randomly at each start, so that a node that restarts often does not always miss the
 /// same partition. The state is not persistent.
@@ -117,6 +118,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
     private void nextPartition(Now now) {
         partitionIndex++;
         segment = 0;
+        // Each partition gets an equal share of the cycle. The next partition starts when this share has passed.
         long share = settings.everyMillis() / Math.max(1, partitions.size()) * NANOS_PER_MILLI;
         long due = partitionBegunNanos + share;
         dueNanos = now.hasReached(due) ? now.nanos() : due;
