@@ -166,6 +166,9 @@ final class BatchDraft {
         (waits ? afterDurable : sendNow).add(new Output.Send<>(to, reply));
     }
 
+    /// Acknowledges a request once the batch is durable, or refuses it if the lane may not acknowledge writes.
+    ///
+    /// @param beyond the state of the key that this replica holds in addition to the request's object
     void replyStored(Loaded loaded, StoredObject beyond) {
         long correlation = loaded.request().routing().correlation();
         replyAfterDurable(
@@ -206,6 +209,7 @@ final class BatchDraft {
                 events.add(new Recorded(extension, null, true));
             }
         }
+        // Sort the lease events, so that their order does not depend on the order of the requests.
         events.subList(firstExtension, events.size()).sort(BY_PARTITION);
         if (!unpushed.isEmpty()) {
             publishAfterDurable(new ReplicaNotice.Unpushed(List.copyOf(unpushed)));

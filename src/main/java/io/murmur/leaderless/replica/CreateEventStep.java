@@ -64,6 +64,7 @@ final class CreateEventStep {
         if (mustBeLookedUp(request)) {
             return Refusal.LOOKED_UP;
         }
+        // A context cannot cover an event that this replica has not created yet. If it does, it belongs elsewhere.
         return past.context().counterOf(replica.self()) > replica.lastCounter() ? Refusal.FOREIGN_CONTEXT : null;
     }
 

@@ -53,6 +53,7 @@ final class DotAssignment {
         Namespace namespace = namespaces.of(request.key());
         draft.notifyIfPurgeable(
                 row, draft.change(row, applied, events.hybridTime(), List.of(request.operation()), namespace.synced()));
+        // The namespace does not push a write with W = 1, so the other replicas must be told to fetch it.
         if (!namespace.pushes(1)) {
             draft.markUnpushed(row.partition());
         }
@@ -74,6 +75,7 @@ final class DotAssignment {
         // given counter. If an event were sent to other replicas and then lost here in a crash, the context of the
         // next write would cover it. The other replicas would then drop that event.
         draft.replyAfterDurable(loaded.from(), reply);
+        // The second reply is this replica's own acknowledgement, which counts towards W.
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
@@ -88,6 +90,7 @@ final class DotAssignment {
     private static int siblingsOf(StoredObject object) {
         int count = 0;
         for (Sibling sibling : object.siblings()) {
+            // Elements of a collection are stored as siblings too, but they are not conflicts.
             count += sibling.isOneOfMany() ? 0 : 1;
         }
         return count;

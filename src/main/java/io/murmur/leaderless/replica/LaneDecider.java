@@ -101,6 +101,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private void start(BatchDraft draft, LaneState state, LaneCommand.Start start, Now now) {
         long forgottenUpTo = start.lost() ? OperationId.firstSequenceAt(now.ownMillis()) : 0;
         for (ReplicaState replica : state.replicas()) {
+            // The clock of a partition that this node does not own is cleared when a new incarnation begins.
             if (!replica.hasBegun()
                     && !replica.clock().isEmpty()
                     && start.foreign().contains(replica.partition())) {

@@ -112,6 +112,7 @@ public final class LaneState {
         if (format < FORMAT_WITHOUT_TREES || format > FORMAT_WITH_DATABASES) {
             throw new MalformedBytes("lane snapshots of format " + format + " are not known to this version");
         }
+        // The snapshot may have been written under an earlier incarnation of this node.
         ActorId writtenAs = ActorId.readFrom(in);
         int count = in.count(in.remaining());
         List<ReplicaState> restored = new ArrayList<>(count);

@@ -67,6 +67,7 @@ final class MergeStep {
     ///     handoff
     void step(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Merge request, boolean isReplica, Now now) {
         boolean acceptsDropped = !isReplica && safeguards.has(Safeguard.FALLBACK_ACCEPTS_AGAIN);
+        // Marking the object as requested in the current purge epoch skips the check for purged siblings.
         step(replica, loaded, acceptsDropped ? request.askedAt(replica.purgeEpoch()) : request, now);
     }
 
@@ -102,6 +103,7 @@ final class MergeStep {
                 .withProvenance(sourceOf(request), now);
         dots.removeIf(dot -> replica.state().clock().covers(dot));
         List<OperationId> operations = newOperations(replica, request.object(), row);
+        // If the key's index row is damaged, the merge must rewrite it even if the object does not change.
         boolean isIndexed = loaded.damage() == null || draft.hasChanged(request.key());
         if (!dots.isEmpty() || !operations.isEmpty() || !after.equals(current) || !isIndexed) {
             if (diskFull && !(acceptsRemovals && addsNoValue(current, after))) {
@@ -112,6 +114,7 @@ final class MergeStep {
             boolean isSameRow = digest.before() == digest.after() && after.equals(current);
             record(replica, row, new NewIds(dots, operations), new Effects(row.count(), digest, !isSameRow), now);
         }
+        // The acknowledgement also reports the siblings of which the sender does not know.
         draft.replyStored(loaded, UnseenBySender.of(after, request.object(), request.applied()));
     }
 
@@ -127,6 +130,7 @@ final class MergeStep {
     void restore(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Restore request, Now now) {
         Loaded.Damage damage = draft.hasChanged(request.key()) ? null : loaded.damage();
         if (damage == null) {
+            // The rows are intact, or an earlier request of this batch has already rewritten them.
             draft.replyStored(loaded, StoredObject.ABSENT);
             return;
         }

@@ -67,6 +67,7 @@ public record MergedPage(List<Key> keys, List<Key> uncertainKeys, long nextHash,
         long hash = 0;
         for (Map.Entry<Key, KeyReports> row : rows.entrySet()) {
             Key key = row.getKey();
+            // The next page starts at a hash, so keys with the same hash must stay on one page.
             if (uncertainKeys.size() >= uncertainKeysMax && key.hash() != hash) {
                 return new MergedPage(keys, uncertainKeys, key.hash(), false);
             }

@@ -72,6 +72,7 @@ public final class OperationWindow {
     }
 
     private int hashOf(OperationId operation) {
+        // Use the top bits of the product as the index. The table's length is a power of two.
         return (operation.hashCode() * HASH_MULTIPLIER) >>> Integer.numberOfLeadingZeros(newest.length - 1);
     }
 
@@ -90,7 +91,7 @@ public final class OperationWindow {
         evictedOfAll = later(evictedOfAll, sequence);
     }
 
-    /// Does the same as [#forgetUpTo], and also empties the window. Its ids then count only as possibly seen.
+    /// Empties the window. Afterwards its ids, and the ids of all origins up to `sequence`, count as possibly seen.
     public void forgetAll(long sequence) {
         for (; first < end; first++) {
             forgetUpTo(ring[entryOf(first) + 1]);
@@ -124,6 +125,7 @@ public final class OperationWindow {
             evicted[at] = later(evicted[at], sequence);
             return;
         }
+        // For an absent origin, `binarySearch` returns -(insertion point) - 1.
         origins = with(origins, -at - 1, origin);
         evicted = with(evicted, -at - 1, sequence);
         if (origins.length > ORIGINS_MAX) {
@@ -174,6 +176,7 @@ public final class OperationWindow {
         for (int origins = in.count(ORIGINS_MAX); origins > 0; origins--) {
             window.recordEvicted(in.i64(), in.i64());
         }
+        // An encoded id has 16 bytes.
         int size = in.count(in.remaining() / 16);
         for (int i = 0; i < size; i++) {
             window.add(OperationId.readFrom(in));

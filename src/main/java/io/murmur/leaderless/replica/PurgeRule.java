@@ -69,6 +69,7 @@ public final class PurgeRule {
     /// Returns whether the clock contains none of the events of `actor` with the counters `from` to `to`.
     public static boolean hasNone(PartitionClock clock, ActorId actor, long from, long to) {
         IntervalSet range = IntervalSet.EMPTY.with(from, to);
+        // The range is unchanged by the subtraction only if the clock has none of its counters.
         return range.minus(clock.appliedOf(actor)).equals(range);
     }
 

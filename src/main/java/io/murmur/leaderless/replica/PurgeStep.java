@@ -58,6 +58,7 @@ final class PurgeStep {
         boolean agrees = hasDigest(current, request.digest()) && mayPurge(current, replica, now);
         boolean needsSync = !namespaces.of(request.key()).synced() && safeguards.has(Safeguard.PURGE_VOTE_IS_SYNCED);
         if (agrees && needsSync) {
+            // This event changes no state. It only forces the sync.
             draft.record(new Recorded(new ReplicaEvent.Voted(request.routing().partition()), null, true));
         }
         draft.replyAfterDurable(
@@ -109,6 +110,7 @@ final class PurgeStep {
         boolean isKnown = safeguards.has(Safeguard.PURGE_VOTE_WITHOUT_GAPS)
                 ? PurgeRule.mayPurge(current, clock, now.wallMillis())
                 : PurgeRule.isDeletedOrExpired(current, now.wallMillis());
+        // If a delete's timestamp is too far ahead for the hybrid clock to adopt, the purge must wait.
         return isKnown && timeAfter(current, replica, now) >= latest(current);
     }
 
@@ -152,6 +154,7 @@ final class PurgeStep {
         if (mayPurge && !isDeletedFirst) {
             purge(replica, request, current, now);
         } else if (mayPurge && isInitiator) {
+            // Only the initiator creates the delete. The other replicas keep the key until that delete reaches them.
             delete(replica, request.key(), current, now);
         }
         if (mayPurge && isInitiator && current.isAlive()) {

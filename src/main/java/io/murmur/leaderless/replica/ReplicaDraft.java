@@ -54,9 +54,9 @@ final class ReplicaDraft {
         return lastCounter;
     }
 
-    /// Returns the event that extends the lease of counters once half of the lease is used, and otherwise null. The
-    /// lease is always synced, even in namespaces that do not sync their writes, so that no dot is ever assigned
-    /// twice.
+    /// Returns the event that extends the *lease*, the range of counters that this replica has reserved, once half
+    /// of it is used. Otherwise returns null. The lease is always synced, even in namespaces that do not sync their
+    /// writes, so that no dot is ever assigned twice.
     ReplicaEvent.@Nullable LeaseExtended leaseExtension() {
         boolean low = state.leaseCeiling() - lastCounter < limits.leaseSize() / 2;
         return usesLeases && created && low
@@ -68,6 +68,7 @@ final class ReplicaDraft {
         return hybridTime;
     }
 
+    /// Advances the hybrid time to `reading`, unless it is already later.
     void hybridTime(long reading) {
         hybridTime = Math.max(hybridTime, reading);
     }

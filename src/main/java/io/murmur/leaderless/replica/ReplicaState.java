@@ -81,6 +81,7 @@ public final class ReplicaState {
         hasBegun = true;
         journaledIncarnation = incarnation;
         clock.forgetOthersOf(new ActorId(self.node(), incarnation));
+        // A replayed event may belong to an earlier incarnation, whose counters do not apply.
         if (incarnation == self.incarnation()) {
             lastCounter = clock.appliedOf(self).max();
             leaseCeiling = lastCounter;
@@ -106,6 +107,7 @@ public final class ReplicaState {
         if (digest.isBeforeKnown()) {
             tree.change(changed.keyHash(), digest.before(), digest.after());
         } else {
+            // An older version wrote this event without the old digest, so the tree must be rebuilt.
             treeIsWhole = false;
         }
     }

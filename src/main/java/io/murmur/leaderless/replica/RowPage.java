@@ -42,6 +42,7 @@ public final class RowPage {
     /// @return whether the caller should continue with the next row
     public boolean take(Key key, IndexRow row) {
         boolean isFirst = rows.isEmpty() && skipped == 0;
+        // A page contains at least one row, and never ends between two keys with the same hash.
         if (isEnough() && !isFirst && lastHash != key.hash()) {
             nextHash = key.hash();
             full = true;

@@ -17,6 +17,7 @@ public record CountChange(int database, int delta) {
     /// Writes the database and the delta as one byte. For database 0, the byte is the same as in versions that have
     /// only one database.
     void writeTo(BytesWriter out) {
+        // The low two bits hold delta + 1, which is 0 to 2. The higher bits hold the database.
         out.u8(database << DELTA_BITS | delta + 1);
     }
 

@@ -25,6 +25,7 @@ public record IndexRow(
     /// The value of `expiresAt` for a key without a value.
     public static final long DELETED_AT = Long.MIN_VALUE;
 
+    /// The first byte of an encoded row: the key has no value, a value that never expires, or a value that expires.
     private static final int DELETED = 0;
     private static final int LIVING = 1;
     private static final int EXPIRING = 2;
@@ -77,6 +78,7 @@ public record IndexRow(
         ObjectDigest digest = new ObjectDigest(in.i64(), in.i64());
         int size = in.count(Integer.MAX_VALUE);
         long expiresAt = state == EXPIRING ? in.i64() : state == LIVING ? Expiry.NEVER : DELETED_AT;
+        // The provenance is optional, and comes last.
         Provenance arrival = in.remaining() > 0 ? Provenance.readFrom(in) : null;
         IndexRow decoded = new IndexRow(expiresAt, digest, size, arrival);
         in.expectEnd();

@@ -19,6 +19,7 @@ public final class JournalRecord {
 
     static final int FORMAT = 1;
 
+    /// The codes of the event kinds. Each encoded event starts with its code, followed by its partition.
     private static final int LEASE_EXTENDED = 1;
     private static final int GAP_VOIDED = 2;
     /// A change of an object without its old digest. Versions without Merkle trees write this kind.

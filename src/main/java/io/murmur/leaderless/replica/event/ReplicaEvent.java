@@ -35,10 +35,10 @@ public sealed interface ReplicaEvent extends Message {
     /// changes no state. Syncing it also syncs all earlier events.
     record Voted(int partition) implements ReplicaEvent {}
 
-    /// The replica has reset its window of operation ids, because the window is incomplete. Either a damaged row held
-    /// events that no other replica has, or the replica has just joined the partition.
+    /// The replica has reset its window of operation ids, because the window is incomplete. Either a damaged row
+    /// held events that no other replica has, or the replica has just joined the partition.
     ///
-    /// @param forgottenUpTo see [IncarnationBegun]
+    /// @param forgottenUpTo the sequence number up to which the replica may have forgotten executed operations
     record EventsLost(int partition, long forgottenUpTo) implements ReplicaEvent {}
 
     /// The replica has cleared its clock. The clock covered events whose rows this node had handed off to the

@@ -60,6 +60,7 @@ public record RowChange(
         return new CountChange(key.database(), (after.isAlive() ? 1 : 0) - (before.isAlive() ? 1 : 0));
     }
 
+    /// Returns the dots of the siblings that `holder` has and `other` does not have.
     private static List<Dot> missingFrom(StoredObject holder, StoredObject other) {
         List<Dot> dots = new ArrayList<>(holder.siblings().size());
         for (Sibling sibling : holder.siblings()) {

@@ -48,6 +48,8 @@ public final class Changes {
     public static ReplicaRequest.Merge wholeFor(StoredObject current, ReplicaRequest.MergeChange change) {
         Set<Dot> applied = new TreeSet<>(change.applied());
         List<Sibling> siblings = new ArrayList<>(current.siblings().size() + 1);
+        // Rebuild the sender's object from the local siblings that the sender knew and that the write did not
+        // supersede.
         for (Sibling sibling : current.siblings()) {
             if (change.before().covers(sibling.dot()) && !applied.contains(sibling.dot())) {
                 siblings.add(sibling);

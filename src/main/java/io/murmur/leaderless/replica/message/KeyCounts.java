@@ -27,6 +27,7 @@ public record KeyCounts(List<Long> byDatabase) {
     /// Returns the counts for an array that is indexed by database.
     public static KeyCounts of(long[] all) {
         int count = all.length;
+        // Drop trailing zeros, but always keep database 0.
         while (count > 1 && all[count - 1] == 0) {
             count--;
         }

@@ -119,6 +119,7 @@ public sealed interface ReplicaReply extends Message {
         }
     }
 
+    /// The number of keys with a visible value in the partition, for each database.
     record Counted(long correlation, KeyCounts keys) implements OfScan {}
 
     /// The sender and the replica are in different epochs of the partition. Either of them may be behind.

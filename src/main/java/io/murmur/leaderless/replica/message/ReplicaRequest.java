@@ -132,7 +132,8 @@ public sealed interface ReplicaRequest extends Message {
     /// Asks for the object of a key, or for only its digest if the object is larger than `fullBytesMax`.
     record Read(Routing routing, Key key, int fullBytesMax) implements Query {}
 
-    /// A [Read] for a session that has seen events of the partition.
+    /// Asks for the object of a key, or its digest, on behalf of a causal session. The replica also checks whether
+    /// it has applied all events that the session has seen.
     ///
     /// @param seen the last event of each writer that the session has seen. A replica that has not applied all of
     ///     them replies that it is behind
