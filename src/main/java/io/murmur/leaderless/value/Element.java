@@ -109,7 +109,9 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         KeyType type = typeOf(flags & TYPE);
         boolean hasValue = (flags & HAS_VALUE) != 0;
         boolean isRemoval = (flags & REMOVED) != 0;
+        // A removal has no other flags. An element has a value unless it is a member of a set.
         boolean isValid = isRemoval ? (flags & ~TYPE) == REMOVED : hasValue == (type != KeyType.SET);
+        // `REMOVED` is the highest flag, so any greater bit is unknown.
         if (!isValid || flags >= 2 * REMOVED) {
             throw new MalformedBytes("an element has flags " + flags + " that are not known to this version");
         }

@@ -78,6 +78,7 @@ public record ElementTotals(List<Entry> entries) {
         Dot any = new Dot(actor, 1);
         Entry wanted = new Entry(element, any, 0, any);
         int at = Collections.binarySearch(entries, wanted, BY_COUNT);
+        // The search finds any entry of this element and writer. The latest is the last of them.
         while (at >= 0 && at + 1 < entries.size() && BY_COUNT.compare(entries.get(at + 1), wanted) == 0) {
             at++;
         }

@@ -159,6 +159,7 @@ public final class ObjectCodec {
     }
 
     private static int sizeOfValues(StoredObject object) {
+        // Rough sizes of a context entry and of a sibling's header. They only set the buffer's initial capacity.
         int size = object.context().size() * 24;
         for (Sibling sibling : object.siblings()) {
             size += 80 + BytesWriter.copiedOf(sibling.length());

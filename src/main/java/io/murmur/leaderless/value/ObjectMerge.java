@@ -46,6 +46,7 @@ public final class ObjectMerge {
         List<Sibling> kept = new ArrayList<>(
                 Math.max(left.siblings().size(), right.siblings().size()) + 1);
         int next = 0;
+        // Both lists are sorted by dot, so they are merged in one pass.
         for (Sibling sibling : left.siblings()) {
             Dot dot = sibling.dot();
             next = addBefore(dot, right, next, left.context(), kept);
@@ -133,6 +134,7 @@ public final class ObjectMerge {
             boolean isOwn = sibling.amount() != null
                     && sibling.isWrittenBy(written.dot().actor());
             if (isOwn && kept.contains(sibling) && current.expiryTimeOf(sibling) <= wallMillis) {
+                // Drop the previous expired count, if there is one. Removing null does nothing.
                 kept.remove(lastExpired);
                 lastExpired = sibling;
             }

@@ -115,6 +115,7 @@ public record Sibling(
         if (!isExpiry() || expiry == null) {
             return false;
         }
+        // An expiry that was issued with a time in the past takes effect only when it was issued.
         long passedAtMillis = Math.max(expiry.atMillis(), expiry.issuedMillis());
         return expiryCovers(other.dot) || (other.part != null && other.sinceMillis() < passedAtMillis);
     }

@@ -49,6 +49,7 @@ public final class StoredObject {
         List<Sibling> expiries = List.of();
         for (Sibling sibling : siblings) {
             if (sibling.isExpiry()) {
+                // Allocate a list only when the first expiry is found.
                 expiries = expiries.isEmpty() ? new ArrayList<>(2) : expiries;
                 expiries.add(sibling);
             }
@@ -177,10 +178,13 @@ public final class StoredObject {
                 long at = atMillis(sibling);
                 long next = nextIssuedAt(sibling);
                 firstIssued = Math.min(firstIssued, issuedAt(sibling));
+                // An expiry that no later event overrides is active. The latest active expiry wins.
                 end = next == Expiry.NEVER ? Math.max(end, at) : end;
+                // An overridden expiry still counts if it had passed before the overriding event was issued.
                 passed = at <= next && next != Expiry.NEVER ? Math.min(passed, at) : passed;
             }
         }
+        // The value's own expiry applies if no event sets one, or if it had passed before the first event.
         if (end == Long.MIN_VALUE || ownExpiry <= firstIssued) {
             return ownExpiry;
         }

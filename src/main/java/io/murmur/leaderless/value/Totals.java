@@ -105,6 +105,7 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
     public static Totals readFrom(BytesReader in) {
         int count = in.count(in.remaining() / ENTRY_BYTES_MIN);
         ElementTotals ofElements = ElementTotals.NONE;
+        // A leading 0 announces the totals of elements. The real number of entries follows them.
         if (count == 0) {
             ofElements = ElementTotals.readFrom(in);
             count = in.count(in.remaining() / ENTRY_BYTES_MIN);

@@ -171,6 +171,8 @@ public final class Effect {
             return known;
         }
         List<Sibling> siblings = new ArrayList<>(known.siblings());
+        // A later running total of the same writer includes this increment. Put this increment's own total in its
+        // place.
         siblings.replaceAll(sibling -> containsChange(sibling) ? own : sibling);
         return siblings.contains(own) ? known.only(siblings) : object;
     }

@@ -43,6 +43,7 @@ public final class UnseenBySender {
     }
 
     private static StoredObject unseen(StoredObject after, StoredObject sent, Collection<Dot> applied) {
+        // The object has an increment of the key or an addition to a HyperLogLog.
         if (sent.siblings().stream().anyMatch(sibling -> sibling.part() != null && sibling.element() == null)) {
             return after;
         }
@@ -55,6 +56,7 @@ public final class UnseenBySender {
                     ? after
                     : StoredObject.ABSENT;
         }
+        // The normal case: only the causal history, without any siblings.
         CausalPast past = after.past();
         return StoredObject.of(past.context(), List.of(), past.totals());
     }

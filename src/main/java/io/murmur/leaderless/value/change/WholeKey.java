@@ -40,6 +40,7 @@ final class WholeKey {
             return terms.merge().expire(current, written, terms.wallMillis());
         }
         CausalPast past = terms.past();
+        // This branch runs only in tests that switch the safeguard off: the delete leaves no sibling.
         if (written.isDelete() && !terms.has(Safeguard.DELETE_HAS_DOT)) {
             List<Sibling> remaining = new ArrayList<>(current.siblings());
             remaining.removeIf(sibling -> past.context().covers(sibling.dot()));

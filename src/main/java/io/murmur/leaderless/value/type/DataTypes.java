@@ -45,6 +45,7 @@ public final class DataTypes {
         int kind = in.u8();
         return switch (kind) {
             case HyperLogLogAdd.KIND -> HyperLogLogAdd.read(in);
+            // All other codes belong to collections. Their bits encode the type and the kind of change.
             default -> ElementChange.read(kind, in);
         };
     }

@@ -25,9 +25,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Increments the number in a hash field or a score (`HINCRBY`, `ZINCRBY`). A missing element counts as 0.
 ///
+/// The coordinator executes the change in a *second round* if other replicas report state that its own replica
+/// lacked.
+///
 /// @param type the type of the collection, which is a hash or a sorted set
 /// @param amount the number to add, which may be negative
-/// @param before the event of the first round, or null in the first round (see [CounterAdd])
+/// @param before in the second round, the event that the first round created. Null in the first round
 public record AddToElement(
         KeyType type, Value name, long amount, @Nullable Dot before) implements ElementChange {
 
@@ -61,6 +64,7 @@ public record AddToElement(
     @Override
     public @Nullable Refusal refusalOfElements(StoredObject current, Terms terms) {
         Sibling shown = CollectionView.find(current, element(), terms.wallMillis());
+        // Only a hash field can fail to be a number or overflow. A score is a floating-point number.
         Refusal numberRefusal = shown == null || type == KeyType.SORTED_SET
                 ? null
                 : CounterAdd.refusalOf(CounterView.numberOf(shown.value()), amount);

@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// The [Effect] of a change of elements, according to the combined state of the replicas that have stored it.
+/// Examines a change of elements after enough replicas have stored it. From their combined state ([Effect]), it finds
+/// out which of the changed elements existed before, and whether old events of them are left.
 record CollectionEffect(ElementChange change, Effect effect) {
 
     /// Returns whether other events of the changed elements remain beside the new events.

@@ -29,6 +29,8 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         boolean reverts = terms.attempt() == Attempt.REVERT;
         boolean removesExpired = !terms.attempt().isFirst() || !terms.has(Safeguard.REDO_STALE_ELEMENT_CHANGE);
         ElementChange effectiveChange = reverts ? new RemoveElements(change.type(), change.names()) : change;
+        // A revert supersedes the elements that the first round wrote. Any other change supersedes deletes, the
+        // events of the same elements and, in the second round, expired values.
         Predicate<Sibling> superseded = reverts
                 ? sibling -> sibling.element() != null && sibling.operation().equals(terms.operation())
                 : sibling -> sibling.isDelete()
@@ -108,6 +110,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
     /// It counts distinct names, because concurrent writes and increments can give one element several events.
     static @Nullable Refusal refusalIfFull(Collection<Value> names, StoredObject current, Terms terms) {
         int elementsMax = terms.rules().elementsMax();
+        // The number of siblings is an upper bound for the number of elements, so counting is unnecessary.
         if (current.siblings().size() + names.size() <= elementsMax) {
             return null;
         }
@@ -121,6 +124,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         }
         int before = living.size();
         living.addAll(names);
+        // A change that adds no new name is allowed even if the collection already exceeds the limit.
         return living.size() == before || living.size() <= elementsMax ? null : Refusal.TOO_MANY_ELEMENTS;
     }
 }

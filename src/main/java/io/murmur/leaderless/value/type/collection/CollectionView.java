@@ -33,6 +33,7 @@ public final class CollectionView {
                 added.computeIfAbsent(name, _ -> new ElementSum(element)).add(object, sibling);
             }
         }
+        // Add each sum to the element's value. `base` is null if the element has only increments.
         added.forEach((name, increments) -> elements.compute(name, (_, put) -> increments.addedTo(put)));
         return elements;
     }

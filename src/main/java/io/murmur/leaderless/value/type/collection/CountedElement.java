@@ -11,8 +11,10 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.machine.Value;
 
-/// The running total of one writer's increments of an element. It exists beside the element's value, or without a
-/// value. [Amount] is the equivalent for a whole key (`src/docs/design-types.md`, "Counters in fields and scores").
+/// The sum of one writer's increments of a hash field or a score. It exists beside the element's value, or without a
+/// value (`src/docs/design-types.md`, "Counters in fields and scores").
+///
+/// @param amount the sum, and the event and time at which the writer began to count
 public record CountedElement(Element element, Amount amount) implements RunningTotal {
 
     public static final int KIND = 8;

@@ -55,6 +55,7 @@ public sealed interface ElementChange extends TypeChange permits PutElements, Ad
     @Override
     default @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
         if (!terms.attempt().isFirst()) {
+            // The first round has already been executed, so the second round must not be refused.
             return null;
         }
         KeyType found = current.typeAt(terms.conflict(), terms.wallMillis());

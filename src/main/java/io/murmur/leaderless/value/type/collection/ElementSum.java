@@ -62,6 +62,7 @@ public final class ElementSum {
     }
 
     private static Value scoreOf(double score) {
+        // Adding 0.0 turns -0.0 into 0.0.
         return Value.ofOwned(new BytesWriter(Double.BYTES)
                 .i64(Double.doubleToLongBits(score + 0.0))
                 .toByteArray());

@@ -51,6 +51,7 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
 
     @Override
     public int events(Attempt attempt) {
+        // Each element needs its own event. A revert is a single removal.
         return attempt == Attempt.REVERT ? 1 : entries.size();
     }
 

@@ -46,6 +46,7 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
 
     @Override
     public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
+        // One event without a name stands for the removal of all the elements.
         Element removal = new Element(type, null);
         return List.of(new Sibling(events.first(), events.hybridTime(), terms.operation(), null, null, removal));
     }

@@ -12,7 +12,11 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// The running total of one writer's increments of a key. [RunningTotal] explains the fields.
+/// The sum of one writer's increments of a key in its current *count*, which is an unbroken series of increments.
+///
+/// @param total the sum of the increments since the count began
+/// @param since the event counter of the first increment of the count
+/// @param sinceMillis the wall-clock time in milliseconds at which the count began
 public record Amount(long total, long since, long sinceMillis) implements RunningTotal {
 
     public static final int KIND = 4;

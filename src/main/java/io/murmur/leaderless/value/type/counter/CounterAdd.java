@@ -59,14 +59,15 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         return refusalOf(shown, isAdded(current, terms) ? 0 : amount);
     }
 
-    /// Returns why `amount` must not be added to `replyNumber`, or null if it may be added.
+    /// Returns why `amount` must not be added to `number`, or null if it may be added.
     ///
-    /// @param replyNumber the visible number, or null if the value is not a number
+    /// @param number the visible number, or null if the value is not a number
     public static @Nullable Refusal refusalOf(@Nullable Long number, long amount) {
         if (number == null) {
             return Refusal.NOT_A_NUMBER;
         }
         long sum = number + amount;
+        // The addition has overflowed if the sign of the sum differs from the signs of both operands.
         boolean overflows = ((number ^ sum) & (amount ^ sum)) < 0;
         return overflows ? Refusal.OUT_OF_RANGE : null;
     }

@@ -35,6 +35,7 @@ public final class CounterView {
 
     private static long supersededOf(StoredObject object, Sibling sibling, RunningTotal amount) {
         Totals.Entry superseded = object.superseded().of(sibling.dot().actor());
+        // An entry from before this count began belongs to an earlier count, so it is not subtracted.
         return superseded == null || superseded.dot().counter() < amount.since() ? 0 : superseded.total();
     }
 

@@ -71,6 +71,7 @@ public record HyperLogLogAddition(HyperLogLog sketch) implements Part {
         if (plain == null) {
             return Value.ofOwned(RedisForm.write(added));
         }
+        // A plain value may be a HyperLogLog in Redis's format, for example after a `SET`.
         HyperLogLog before = RedisForm.read(plain.bytes());
         return before == null ? null : Value.ofOwned(RedisForm.write(HyperLogLog.union(List.of(before, added))));
     }

@@ -28,6 +28,7 @@ public final class HyperLogLogView {
         if (type == null) {
             return HyperLogLog.EMPTY;
         }
+        // `visible` has already combined the additions with the plain value, in Redis's format.
         List<Sibling> visible = type == KeyType.STRING ? object.visible(rule, wallMillis) : List.of();
         Value value = visible.isEmpty() ? null : visible.getFirst().value();
         return value == null ? null : RedisForm.read(value.bytes());
