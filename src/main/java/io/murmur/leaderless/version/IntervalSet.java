@@ -65,12 +65,15 @@ public final class IntervalSet {
 
     public boolean contains(long counter) {
         int at = Arrays.binarySearch(bounds, counter);
+        // The counter is a bound, or its insertion point is odd, which is between the start and the end of an
+        // interval.
         return at >= 0 || (-at - 1) % 2 == 1;
     }
 
     /// Returns this set with the counters `from` to `to` added, both inclusive.
     public IntervalSet with(long from, long to) {
         Invariant.check(from > 0 && from <= to, "an interval must start above 0 and must not end before its start");
+        // The common case: the counters directly follow the last interval.
         if (bounds.length > 0 && from == max() + 1) {
             long[] grown = bounds.clone();
             grown[grown.length - 1] = to;
@@ -80,6 +83,7 @@ public final class IntervalSet {
     }
 
     private IntervalSet insert(long from, long to) {
+        // Skip the intervals that end before the new one, and then absorb all that overlap or touch it.
         int first = 0;
         while (first < bounds.length && bounds[first + 1] < from - 1) {
             first += 2;
@@ -176,6 +180,7 @@ public final class IntervalSet {
         long previous = 0;
         for (int i = 0; i < bounds.length; i++) {
             long step = in.varint();
+            // The first start is at least 1, an end may equal its start, and a gap has at least one counter.
             long least = i == 0 ? 1 : i % 2 == 1 ? 0 : 2;
             bounds[i] = previous + step;
             if (step < least || bounds[i] < previous) {

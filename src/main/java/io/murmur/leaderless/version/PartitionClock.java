@@ -165,6 +165,7 @@ public final class PartitionClock {
         if (at >= 0) {
             applied[at] = counters;
         } else if (!counters.isEmpty()) {
+            // A negative index encodes the insertion point.
             insert(-at - 1, actor, counters);
         }
     }

@@ -100,6 +100,7 @@ public final class VersionVector {
         int i = 0;
         int j = 0;
         while (i < actors.length || j < other.actors.length) {
+            // Merge the two sorted lists. A writer that is in both advances both indexes.
             int order = compareHeads(i, other, j);
             mergedActors[size] = order <= 0 ? actors[i] : other.actors[j];
             long mine = order <= 0 ? counters[i++] : 0;
