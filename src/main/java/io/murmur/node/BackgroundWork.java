@@ -104,6 +104,7 @@ final class BackgroundWork {
                 path::operationsInFlightAt,
                 replicas.newOutbox(),
                 replicas.clock());
+        // A dialogue is a job's series of requests to other nodes. The table matches each reply to its dialogue.
         DialogueTable dialogues = new DialogueTable(DialogueTable.askerOf(boot, Coordinators.BACKGROUND));
         Purging purging =
                 new Purging(new PurgeMachine(clusterState, namespaces, purge, dialogues.openPermanent()), purges, node);

@@ -64,6 +64,7 @@ final class BrokerHost implements Broker.Host {
 
     @Override
     public CompletableFuture<?> store(EventSetting setting) {
+        // The future completes when the write has been attempted, even if the write failed.
         CompletableFuture<Boolean> attempted = new CompletableFuture<>();
         file.keep(setting, () -> attempted.complete(true));
         return attempted;

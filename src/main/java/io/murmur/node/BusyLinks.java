@@ -37,6 +37,7 @@ record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> others
     /// Pauses the link to another node if the frame announces that this other node's shard is busy. May be called
     /// from any thread.
     void pauseIfSenderIsBusy(NodeId from, ShardFrame frame) {
+        // Compare the length first, because this method is called for every frame.
         if (frame.content().length() == 1 && frame.equals(OCCUPIED)) {
             actors.pauseLink(from, PAUSE_MILLIS);
         }

@@ -206,6 +206,8 @@ final class ClusterTracker implements ClusterView {
                 .map(member -> nodeOf(member, view == null ? null : view.member(member.node())))
                 .toList();
         SlotOrder order = cluster.order();
+        // The snapshot's version has the epoch in its high 32 bits. The low bits count the changes within the epoch:
+        // new membership views, and the change of the slot order.
         long changes = (view == null ? 0 : view.version()) + (shownPhase == SlotOrder.Phase.BEFORE ? 0 : 1);
         return new ClusterSnapshot(
                 formed.cluster().toString(),
@@ -372,6 +374,7 @@ final class ClusterTracker implements ClusterView {
 
     @Override
     public ClusterSnapshot current() {
+        // The order of the slots' nodes can change without a new view or epoch, so it is checked on each read.
         if (cluster.order().phase() != shownPhase) {
             refresh();
         }

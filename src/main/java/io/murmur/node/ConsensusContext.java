@@ -84,6 +84,8 @@ public record ConsensusContext(
 
             @Override
             public boolean holdsAllWith(Key prefix) {
+                // All keys with this prefix are in one group if the namespace has only one group, or if the prefix
+                // contains a hash tag.
                 return holds(prefix) && (plan.get().isTogether(group) || SlotHash.hasTag(prefix.bytes()));
             }
 

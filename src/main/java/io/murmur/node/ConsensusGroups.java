@@ -265,6 +265,7 @@ final class ConsensusGroups implements AutoCloseable {
             mark.write(new byte[] {FORMAT});
         }
         RowScrub rowScrub = new RowScrub(settings.scrub());
+        // The predicate selects the commands that write. The shard rejects them while the disk is full.
         loop.execute(() -> opened.watchDisk(
                 rowScrub,
                 data::room,
@@ -281,6 +282,7 @@ final class ConsensusGroups implements AutoCloseable {
                 dependencies.busyLinks());
         data.reclaimer().add(opened::reclaim, opened::hasManyDeletions);
         scrub = rowScrub;
+        // Publish the shard only when it is fully set up. Client commands are let in last.
         shard = opened;
         loop.execute(() -> commands.open(opened::call));
     }
@@ -315,6 +317,7 @@ final class ConsensusGroups implements AutoCloseable {
                         UNANSWERED_MAX,
                         Runtime.getRuntime().maxMemory()
                                 / LAG_HEAP_DIVISOR
+                                // The groups share the budget equally.
                                 / Math.max(1, plan.replicas().size()),
                         Safeguards.ALL),
                 new CallerSettings(

@@ -111,6 +111,8 @@ final class ConsensusModel implements ReplicationModel {
         }
         List<CatchUp.Behind> all = groups.queryShard(shard -> shard.afterStart().behind(), List.of());
         Map<String, Integer> counts = new TreeMap<>();
+        // A replica that cannot reach a majority cannot catch up, so it is not counted. The result reads, for
+        // example, "catches up in 1 Paxos group and 3 Raft groups".
         all.stream()
                 .filter(this::hasMajority)
                 .map(one -> groups.plan().namespaceOf(one.group()).isPaxos() ? " Paxos group" : " Raft group")

@@ -65,6 +65,8 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
     @SuppressWarnings("ReferenceEquality") // An order that does not change stays the same object.
     public ClusterState get() {
         ClusterState current = state;
+        // The slot order can change without a call to this class. Comparing references detects that without taking
+        // the lock.
         return current.contacts() == order.contacts() ? current : reordered();
     }
 

@@ -211,6 +211,7 @@ final class DataPath {
     private NodeCondition condition() {
         surveys.sum(cluster().partitions(), sum -> replicasChecksum = sum);
         long epoch = cluster().partitionMap().epoch();
+        // The epoch is passed twice: it is the version of both the partition map and the settings.
         return new NodeCondition(
                 epoch,
                 epoch,

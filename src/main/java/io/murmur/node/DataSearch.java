@@ -33,6 +33,8 @@ public final class DataSearch {
     public static Path find(DataLocation location) throws IOException, BadSettings {
         Path path = location.path();
         Path former = location.former();
+        // Use the new location unless the legacy location is a different directory that holds data of an earlier
+        // version.
         if (former == null
                 || !DataDirectory.isIn(former)
                 || Files.exists(former.resolve(MARK))
@@ -62,6 +64,7 @@ public final class DataSearch {
             if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
                 Files.delete(path);
             }
+            // `resolveSibling("")` is the parent directory.
             Files.createDirectories(path.resolveSibling(""));
             Files.createSymbolicLink(path, former);
             LOG.warn(advice + "a symbolic link to that directory was created", path, former);

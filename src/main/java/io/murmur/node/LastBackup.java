@@ -47,6 +47,7 @@ final class LastBackup {
     /// Publishes the time for the metric of the backup's age. The metric is registered only once a backup exists, so
     /// that an alert can distinguish a missing backup from an old one.
     private void updateMetric(long millis) {
+        // Stores the time. The previous value is `NEVER` only for the first backup, so the metric is registered once.
         if (millis != NEVER && wallMillis.getAndSet(millis) == NEVER) {
             metrics.bindBackup(() -> Math.max(0, System.currentTimeMillis() - wallMillis.get()) / 1e3);
         }

@@ -76,6 +76,8 @@ final class LeaderlessModel implements ReplicationModel {
                 PurgeSettings.DEFAULT,
                 new Exchanges.Callbacks(
                         this::sourcesNeeded,
+                        // Both numbers only grow, so their sum changes whenever the data on disk or the cluster
+                        // changes.
                         () -> data.syncedChain() + cluster.changes(),
                         rebuilding.andThen(exchanged)),
                 catchesUpAll);
@@ -228,6 +230,7 @@ final class LeaderlessModel implements ReplicationModel {
         for (int partition = 0; partition < partitionMap.partitions().count(); partition++) {
             long keys = replicas.livingKeys(partition).total();
             owned += partitionMap.isReplica(self, partition) ? keys : 0;
+            // Keys of partitions that this node does not replicate wait here to be handed to their replicas.
             kept += partitionMap.isReplica(self, partition) ? 0 : keys;
             first += partitionMap.replicasOf(partition).getFirst().equals(self) ? keys : 0;
         }
@@ -240,6 +243,7 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     static Set<Integer> partitionsShort(ClusterState state, Namespaces namespaces) {
+        // All leaderless namespaces share the partitions, so the largest write quorum decides.
         int needed = namespaces.all().stream()
                 .filter(namespace -> namespace.isLeaderless())
                 .mapToInt(Namespace::writeQuorum)

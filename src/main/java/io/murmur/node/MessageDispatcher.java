@@ -97,6 +97,7 @@ record MessageDispatcher(
             case ReplicaNotice.VoidFound(var gap) -> coordinators.deliverToAny(new CoordinatorInput.VoidFound(gap));
             case ReplicaNotice.KeyExpired(var key) -> {
                 keys.expired().increment();
+                // 'x' is the letter of Redis for the class of expiry events.
                 broker.keyEvent('x', "expired", key);
                 yield true;
             }
@@ -112,6 +113,7 @@ record MessageDispatcher(
         boolean isRetriedBySender = change.request() instanceof ReplicaRequest.Merge merge
                 && merge.askedAt() == ReplicaRequest.Merge.UNASKED;
         boolean isDropped = isRetriedBySender && lane.bytes() > LANE_BYTES_MAX && change.objectBytes() > SMALL_BYTES;
+        // A dropped change counts as delivered, because false would report that the inbox is full.
         return isDropped || lane.offer(change);
     }
 

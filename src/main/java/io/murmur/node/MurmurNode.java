@@ -133,6 +133,7 @@ public final class MurmurNode implements AutoCloseable {
                 .use(opened.dataDirectory())
                 .decode(LaneBatch.TAG, LaneBatch::decode);
         Identity identity = opened.dataDirectory().identity();
+        // The random number identifies this start of the process. Setting the lowest bit keeps it from being 0.
         Peer self = new Peer(identity.node(), identity.incarnation(), new SecureRandom().nextLong() | 1);
         LocalIdentity localIdentity = new LocalIdentity(self, NodeClock.SYSTEM);
         this.recoveries = new RecoveryState(
@@ -235,6 +236,8 @@ public final class MurmurNode implements AutoCloseable {
         }
         actors.epochs().askToJoin();
         String rejection = actors.epochs().rejection();
+        // serve() takes the same lock, so a late rejection cannot overwrite the state of a node that has just been
+        // admitted.
         synchronized (joining) {
             if (isApplicant() && !rejection.isEmpty() && !joining.get()) {
                 waiting.pause();
@@ -268,6 +271,7 @@ public final class MurmurNode implements AutoCloseable {
 
     private void watchPorts() {
         NodePlace place = settings.place();
+        // A free port means that the listener of this process is gone.
         if (PortWatch.isFree(place.bindHost(), place.internalListenPort())) {
             haltOnFailure("it has stopped listening on its port for other nodes (murmur.ports.internal)");
         } else if (PortWatch.isFree(place.bindHost(), httpPort())) {

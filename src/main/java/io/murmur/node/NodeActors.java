@@ -268,6 +268,7 @@ final class NodeActors {
                 .thread();
     }
 
+    /// Makes this node act as a member of the cluster: from here on, incoming messages are passed to `dispatcher`.
     void belongTo(FormedCluster formed, MessageDispatcher dispatcher) {
         current = formed;
         addresses.follow(formed);
@@ -282,6 +283,7 @@ final class NodeActors {
     /// Switches to a later epoch, and removes former members from the Pekko cluster.
     void follow(FormedCluster later) {
         for (FormedCluster.Member member : formed().members()) {
+            // A node that has itself left the cluster removes no other node.
             if (later.nameOf(member.node()) == null && later.nameOf(self.node()) != null) {
                 addresses.current().addressOf(member.name()).ifPresent(address -> transport.remove(address.target()));
             }
@@ -435,6 +437,8 @@ final class NodeActors {
         return watch != null && watch.isMisplaced();
     }
 
+    /// Opens the direct TCP connection (link) to a member that has announced its link port. The membership actor is
+    /// notified when the member's process has ended.
     private void openLink(
             @Nullable String name,
             Peer process,

@@ -161,6 +161,7 @@ final class NodeReport implements NodeView {
     private void bind() {
         metrics.bindNode(new NodeSource(
                 () -> readiness().isReady(),
+                // Both counts are of the other members, so this node is subtracted.
                 () -> Math.max(0, members().size() - 1),
                 () -> members().stream().filter(Member::reachable).count() - 1,
                 this::partitionMapEpoch,
@@ -212,6 +213,7 @@ final class NodeReport implements NodeView {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
         Set<NodeId> unreachable = unreachable();
+        // For a local report, treat all other members as unreachable, so that none of them is asked.
         if (isLocal) {
             members().stream().map(Member::id).filter(Objects::nonNull).forEach(unreachable::add);
             unreachable.remove(identity().id());
@@ -419,6 +421,7 @@ final class NodeReport implements NodeView {
         return new NodeStatus.Disk(freeBytes(), settings.storage().reserveBytes(), dataDirectory.hasRoom());
     }
 
+    /// Returns the free space on the disk of the data directory, or -1 if it cannot be determined.
     private long freeBytes() {
         try {
             return Files.getFileStore(dataDirectory.folder()).getUsableSpace();

@@ -70,6 +70,7 @@ final class NodeTopology implements TopologyView {
         GroupPlan plan = consensus.plan();
         GroupId group = defaultGroupOf(plan);
         List<NodeId> preferred = group == null ? List.of() : candidatesOf(group, plan);
+        // The candidates for leader of the default namespace come first, in their order. All other nodes follow.
         return tracker.current().nodes().stream()
                 .sorted(Comparator.comparingInt(
                         node -> preferred.contains(node.id()) ? preferred.indexOf(node.id()) : preferred.size()))
@@ -79,6 +80,7 @@ final class NodeTopology implements TopologyView {
 
     /// Returns the group that holds all keys of the default namespace, or null if there is no such group.
     private static @Nullable GroupId defaultGroupOf(GroupPlan plan) {
+        // The first namespace is the default one. `together` means that it has a single Raft group.
         return plan.namespaces().getFirst().together() ? plan.groupsAt(0).getFirst() : null;
     }
 
@@ -132,6 +134,8 @@ final class NodeTopology implements TopologyView {
                 groups.stream().map(group -> candidatesOf(group, plan)).toList());
     }
 
+    /// Returns the nodes at which a client should look for the leader of a group: the known leader, if any, and
+    /// then all voters. The leader may therefore appear twice.
     private List<NodeId> candidatesOf(GroupId group, GroupPlan plan) {
         ShardStatistics statistics = consensus.statistics();
         NodeId leader = statistics == null ? null : statistics.leaders().get(group);

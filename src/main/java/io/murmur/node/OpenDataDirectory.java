@@ -74,6 +74,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
             }
             lanes = lanesOf(dataDirectory, configuredLanes);
             guardAgainstOtherReleases(dataDirectory);
+            // The operator's permission to accept data loss is valid for one start only.
             AcceptLossFile.delete(dataDirectory.folder());
         } catch (IOException | StartRefused failed) {
             dataDirectory.close();

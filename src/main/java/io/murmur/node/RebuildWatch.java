@@ -45,6 +45,8 @@ final class RebuildWatch implements AutoCloseable {
         if (isClosed || !dataDirectory.isRebuilding()) {
             return;
         }
+        // A partition whose only replica is on this node has no source to fetch from. Accept that loss only when it
+        // is certain that the partition map is current.
         if (!hasAcceptedLoss && knowsEpoch.getAsBoolean() && hasWaitedForMembers.getAsBoolean()) {
             hasAcceptedLoss = true;
             models.acceptLossOfSoleReplicas();

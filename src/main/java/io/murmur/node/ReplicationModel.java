@@ -88,8 +88,10 @@ interface ReplicationModel extends AutoCloseable {
 
     // Reports for operators.
 
-    /// Compares the replicas of the given partitions. See [NodeView#verify].
+    /// Compares the replicas of the given partitions.
     ///
+    /// @param checksRows whether each replica also reads and checks all its rows
+    /// @param ticket 0, or a random number. A second call with the same number continues an unfinished comparison.
     /// @param unreachable the unreachable nodes, which are not asked
     CompletionStage<NodeView.AuditResult> verify(
             List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable);

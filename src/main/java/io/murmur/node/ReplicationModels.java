@@ -32,6 +32,7 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
 
     ClientOperations operations() {
         ClientOperations operations = null;
+        // Each model wraps the operations of the models before it.
         for (ReplicationModel model : all) {
             operations = model.operations(operations);
         }
@@ -102,6 +103,7 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
 
     Set<Integer> caughtUp(Map<Integer, Long> moving) {
         Set<Integer> done = new TreeSet<>(moving.keySet());
+        // A partition has caught up only if it has caught up in every model.
         all.forEach(model -> done.retainAll(model.caughtUp(moving)));
         return done;
     }

@@ -51,6 +51,7 @@ final class ServiceCheck implements RecoveryHandler.Service {
         FormedCluster formed = epochs.formed();
         Recovery recovery = epochs.recovery();
         ClusterState clusterState = cluster.get();
+        // Each entry completes the phrase "waiting for ...", for example "n2 to be started again".
         List<String> waits = new ArrayList<>();
         List<String> absent = new ArrayList<>();
         for (FormedCluster.Member member : formed.members()) {
@@ -65,6 +66,7 @@ final class ServiceCheck implements RecoveryHandler.Service {
                 absent.add(member.name() + (recovery.isVacant(member.node()) ? " (with an empty data directory)" : ""));
             }
         }
+        // Absent members are reported only if the other members cannot form the quorums without them.
         if (!absent.isEmpty() && !hasQuorums(formed, node -> !isAbsent(formed, clusterState, node))) {
             waits.add("more nodes to be started, since too few replicas are left: " + String.join(", ", absent));
         }
@@ -117,6 +119,7 @@ final class ServiceCheck implements RecoveryHandler.Service {
 
     private CompletableFuture<Outcome> read(int partition) {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
+        // Listing one key is enough to show that the partition serves reads.
         operations.submit(
                 new ClientOperation.List(partition, 0, 1, 0), READ_MILLIS, (outcome, _) -> reply.complete(outcome));
         return reply;

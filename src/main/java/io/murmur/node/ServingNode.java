@@ -457,6 +457,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     @Override
     public void follow(FormedCluster later) throws IOException, BadSettings {
         NodeId self = actors.self().node();
+        // This node is not a member in the new epoch.
         if (later.nameOf(self) == null) {
             actors.follow(later);
             departure.ended(later);
@@ -496,11 +497,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 moving.put(partition, set.epoch());
             }
         }
+        // `caughtUp` starts as the progress of the leaderless model. A moving partition stays in it only if all
+        // models have caught up.
         Set<Integer> done = models.caughtUp(moving);
         caughtUp.keySet().removeIf(partition -> moving.containsKey(partition) && !done.contains(partition));
         boolean isWaitingForClients = moves.emptyEpoch() == known.epoch() && departure.waitsForClients(known);
         return new Steps.Facts(
                 new Moves.Done(caughtUp, moves.done().emptied()),
+                // Report that this node is empty only after it has disconnected its clients, because the report leads
+                // to its removal.
                 isWaitingForClients ? 0 : moves.emptyEpoch(),
                 Steps.searches(known, self)
                         ? search.of(known, settings.redis().commandTimeoutMillis())

@@ -65,6 +65,7 @@ public final class SlotOrder {
         }
         if (!isSettled) {
             long now = nanos.getAsLong();
+            // The transition starts at the first call that sees the feature. 0 means that it has not started.
             changedNanos = changedNanos == 0 ? now : changedNanos;
             isSettled = now - changedNanos >= TRANSITION_NANOS;
         }

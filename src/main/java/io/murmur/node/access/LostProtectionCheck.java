@@ -43,6 +43,7 @@ final class LostProtectionCheck {
     }
 
     private static Path directoryOf(DataLocation location) {
+        // Earlier versions resolved a relative path differently, so the data may be at another location.
         Path former = location.former();
         return former != null && Files.exists(former.resolve(ProtectionFile.NAME)) ? former : location.path();
     }
@@ -50,6 +51,8 @@ final class LostProtectionCheck {
     private static Set<Protection> lostIn(Path directory, ProtectionSettings settings) throws IOException {
         Set<Protection> lost = EnumSet.noneOf(Protection.class);
         lost.addAll(ProtectionFile.read(new DurableFile(directory.resolve(ProtectionFile.NAME))));
+        // A password that an ACL command has set is stored in the data directory. It is lost only if the
+        // configuration hides that stored user.
         if (isDefaultUserRestricted(SharedUsers.tableIn(directory))) {
             if (settings.hidesDefaultUser()) {
                 lost.add(Protection.PASSWORD);

@@ -43,6 +43,8 @@ public final class OpenNodeCheck {
                 List.of(message + "; or, if the network is protected by other means, set " + KEY + " = true"));
     }
 
+    /// Returns the changes of configuration that would protect the node. The list is empty if the node is
+    /// protected.
     private static List<String> remediesFor(NodeSettings settings) {
         List<String> remedies = new ArrayList<>();
         if (settings.tls().nodes() != TlsMode.REQUIRED) {

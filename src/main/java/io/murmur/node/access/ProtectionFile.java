@@ -70,6 +70,7 @@ public final class ProtectionFile {
         after.removeAll(settings.waived());
         after.addAll(settings.demanded());
         if (!after.equals(before)) {
+            // Each protection has its own bit, so the sum is the bitwise OR.
             int bits = after.stream().mapToInt(ProtectionFile::bitOf).sum();
             file.write(new BytesWriter(2).u8(FORMAT).u8(bits).toByteArray());
         }

@@ -114,6 +114,7 @@ public final class ConfigReader {
 
     private static long integerAt(Config config, String at) {
         Number number = config.getNumber(at);
+        // HOCON would silently truncate a fraction such as 1.5.
         if (number.doubleValue() != number.longValue()) {
             throw new ConfigException.WrongType(config.getValue(at).origin(), at + " is not a whole number");
         }
@@ -139,6 +140,7 @@ public final class ConfigReader {
         String allowed = "one of " + String.join(", ", words.keySet());
         String word = read(key, allowed, Config::getString, words::containsKey);
         T meaning = words.get(word);
+        // An invalid value has been replaced by the default, so only a bug in `reference.conf` leads here.
         if (meaning == null) {
             throw new IllegalStateException("the reference says " + word + " for " + pathOf(key));
         }

@@ -26,6 +26,8 @@ public final class ConfigurationFile {
     private static final int TYPO_DISTANCE_MAX = 2;
     private static final String NAMESPACES = "murmur.namespaces";
     static final String USERS = "murmur.access.users";
+    /// The blocks whose entries the user names freely, each with the entry in `reference.conf` that serves as the
+    /// template for the allowed keys.
     private static final Map<String, String> OPEN_BLOCKS = Map.of(NAMESPACES, "default", USERS, "default");
 
     private ConfigurationFile() {}
@@ -63,6 +65,7 @@ public final class ConfigurationFile {
                     parsed, environment, reference(), variables -> resolved(parsed, variables, environment));
             return new Content(
                     resolved,
+                    // A missing variable does no harm if an environment variable overrides the whole setting.
                     missing.stream()
                             .filter(each -> !environment.containsKey(EnvironmentOverrides.nameOf(each.path())))
                             .toList(),
@@ -134,6 +137,7 @@ public final class ConfigurationFile {
     /// @param overrides variables that take precedence over those of the environment
     private static Config resolved(Config config, Config overrides, Map<String, String> environment) {
         Map<String, String> free = new TreeMap<>(environment);
+        // A variable named `murmur` or `pekko` would collide with the section of that name.
         free.keySet().removeAll(List.of(ROOT, PEKKO));
         Config variables = ConfigValueFactory.fromMap(free, "environment").toConfig();
         Config resolved = config.withFallback(reference())

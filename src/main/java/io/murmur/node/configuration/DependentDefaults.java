@@ -101,6 +101,9 @@ final class DependentDefaults {
         boolean isOne = hasWrite && "1".equals(textAt(pathOf(DEFAULT, WRITE)));
         for (String name : config.getObject(NAMESPACES).keySet()) {
             boolean isPassive = config.hasPath(pathOf(name, "protocol")) ? isPassive(name) : passiveByDefault;
+            // Skip a namespace that sets its own write quorum, or inherits a suitable one from the default namespace.
+            // A passive namespace can inherit an explicit 1. Any other namespace can inherit every write quorum
+            // except the implicit 1 of a passive default namespace.
             if (isSet(pathOf(name, WRITE)) || (isPassive ? isOne : hasWrite || !passiveByDefault)) {
                 continue;
             }

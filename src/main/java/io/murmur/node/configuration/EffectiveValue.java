@@ -56,6 +56,7 @@ public record EffectiveValue(
     /// Formats a value. A string is quoted only if necessary, because `5 s` is easier to read without quotes.
     private static String textOf(String key, ConfigValue value) {
         String text = Secrets.shown(key, value);
+        // Strip the quotes. The result is used only if the value is a string.
         String bare = text.substring(1, Math.max(1, text.length() - 1));
         boolean isPlain = value.valueType() == ConfigValueType.STRING
                 && PLAIN.matcher(bare).matches();

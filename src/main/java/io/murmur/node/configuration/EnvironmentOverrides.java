@@ -43,6 +43,7 @@ final class EnvironmentOverrides {
         Config result = config;
         for (String path : paths) {
             String former = FormerKeys.formerPathOf(path);
+            // The current name is applied last, so it wins if both variables are set.
             for (String spelling : former == null ? List.of(path) : List.of(former, path)) {
                 String name = nameOf(spelling);
                 names.add(name);

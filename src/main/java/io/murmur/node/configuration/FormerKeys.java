@@ -41,8 +41,10 @@ final class FormerKeys {
                 result = result.withValue(entry.getKey(), renamed(path, inner, reference, problems));
             }
         }
+        // The key of an entry is the current name, and its value is the former name.
         for (Map.Entry<String, String> name : FORMER_BY_KEY.entrySet()) {
             ConfigValue former = block.get(name.getValue());
+            // A block with the former name is not a setting. It may be a namespace or a user of that name.
             if (former == null || former instanceof ConfigObject) {
                 continue;
             }

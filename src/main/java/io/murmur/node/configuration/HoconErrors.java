@@ -24,6 +24,8 @@ final class HoconErrors {
 
     private HoconErrors() {}
 
+    /// A pattern in an error message of the library, and the text that replaces it. The text may refer to groups of
+    /// the pattern, such as `$1`.
     private record Mistake(Pattern symptom, String message) {
 
         static Mistake of(String symptom, String message) {

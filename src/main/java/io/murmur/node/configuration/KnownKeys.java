@@ -62,6 +62,7 @@ final class KnownKeys {
         String model = openBlocks.get(path);
         for (Map.Entry<String, ConfigValue> entry : object.entrySet()) {
             String at = path + "." + ConfigUtil.joinPath(entry.getKey());
+            // In a block with freely chosen names, every entry is checked against the model block.
             ConfigValue expected = schema.get(model == null ? entry.getKey() : model);
             ConfigValue found = entry.getValue();
             if (expected == null) {
@@ -94,9 +95,11 @@ final class KnownKeys {
     /// Returns the candidate that is most similar to `name`, or null if no candidate is similar enough.
     static @Nullable String nearest(String name, List<String> candidates) {
         String best = null;
+        // Up to half of the key's letters may differ, and always at least two.
         int bestDistance = Math.max(2, lastOf(name).length() / 2);
         for (String candidate : candidates) {
             int distance = distance(name, candidate);
+            // The first candidate may equal the limit. Later ones must be better, so the first of equals wins.
             if (distance <= bestDistance && (best == null || distance < bestDistance)) {
                 best = candidate;
                 bestDistance = distance;

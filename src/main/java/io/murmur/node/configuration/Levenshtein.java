@@ -7,6 +7,8 @@ final class Levenshtein {
     private Levenshtein() {}
 
     static int distance(String left, String right) {
+        // The Wagner-Fischer algorithm, with a single row of its table. After round i, row[j] is the distance between
+        // the first i letters of `left` and the first j letters of `right`.
         int[] row = new int[right.length() + 1];
         for (int j = 0; j <= right.length(); j++) {
             row[j] = j;
@@ -17,6 +19,8 @@ final class Levenshtein {
             for (int j = 1; j <= right.length(); j++) {
                 int replaced = diagonal + (left.charAt(i - 1) == right.charAt(j - 1) ? 0 : 1);
                 diagonal = row[j];
+                // Here, row[j] is still the cell above (a deletion), and row[j - 1] is the cell to the left (an
+                // insertion).
                 row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
             }
         }

@@ -81,6 +81,7 @@ final class MissingVariables {
                 walk(List.of(), resolve.apply(variables).root());
                 return;
             } catch (ConfigException doesNotFit) {
+                // The marker has the wrong type here. Discard partial results and try its next form.
                 found.clear();
             }
         }

@@ -50,6 +50,7 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
         if (complete != null) {
             requireText(complete);
         }
+        // The default includer cannot load the file if it does not know the directory, or the file's line endings.
         if (complete != null && (directory != null || HoconFile.hasUnsupportedLineEndings(complete))) {
             return includeFile(context, complete);
         }

@@ -27,9 +27,11 @@ final class Secrets {
         if (path.equals(KEY_PASSWORD) || (path.equals(JOIN_TOKEN) && !text.equals("\"\""))) {
             return HIDDEN;
         }
+        // The limits of a user are the keys that end in "-max".
         if (!path.startsWith(USERS) || path.endsWith("-max")) {
             return text;
         }
+        // In ACL rules, > and < precede a password, and # and ! precede its hash. So ">secret" becomes ">...".
         return path.endsWith(RULES) ? text.replaceAll("([><#!])[^\\s\"]+", "$1...") : HIDDEN;
     }
 }

@@ -29,6 +29,7 @@ final class Units {
     /// Formats a value in the largest unit that represents it exactly.
     private static String inUnitOf(List<Unit> units, long value) {
         Unit best = units.stream()
+                // Every unit divides 0, so 0 is excluded here and gets the smallest unit.
                 .filter(unit -> value != 0 && value % unit.factor == 0)
                 .findFirst()
                 .orElse(units.getLast());

@@ -117,6 +117,7 @@ public final class EpochHost implements EpochActor.Host {
     /// the rebuild of a data directory that has lost data can end.
     public Promise readPromise() throws IOException {
         DurableFile file = data.file(PROMISE);
+        // Incarnation 0 marks a steward that may have forgotten an earlier promise.
         long incarnation = data.isRebuilding() ? 0 : data.identity().incarnation();
         try {
             byte[] stored = file.read();
@@ -242,10 +243,13 @@ public final class EpochHost implements EpochActor.Host {
             return;
         }
         guardedNanos = System.nanoTime();
+        // A founder that starts with an empty data directory could form a second cluster. So this node keeps
+        // announcing its own cluster at the address of a lost founder.
         String lost = Founders.addressOfLost(formed);
         if (lost != null && !addresses.isRelocated()) {
             mail.sendToFormerMember(lost, known());
         }
+        // This node's configuration lists only itself. Report that to the others, so that they can warn the operator.
         if (wouldFormAlone()) {
             addresses.current().addresses().stream()
                     .filter(other -> !other.equals(settings.place().address()))
@@ -293,6 +297,7 @@ public final class EpochHost implements EpochActor.Host {
         long replicas = 0;
         for (NodeId node : formed.nodes()) {
             long stored = node.equals(data.identity().node()) ? ownBytes() : mail.storedBytes(node);
+            // A node that has not reported its size is left out of the average.
             int held =
                     stored == 0 ? 0 : formed.partitionMap().partitionsOf(node).size();
             bytes += held == 0 ? 0 : stored;
@@ -329,6 +334,7 @@ public final class EpochHost implements EpochActor.Host {
     public void adopt(FormedCluster next) {
         FormedCluster before = formed;
         try {
+            // Persist the epoch before the node acts on it.
             new BootstrapFile(data.file(BootstrapFile.NAME))
                     .write(new BootstrapRecord(
                             settings.place().name(), data.identity().node(), new BootstrapPhase.Member(next)));

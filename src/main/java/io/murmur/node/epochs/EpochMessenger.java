@@ -165,6 +165,7 @@ public final class EpochMessenger {
             Peer from = header.sender();
             if (message instanceof EpochMessage.Known known) {
                 storedBytes.put(from.node(), known.bytes());
+                // Forget the report if it came from an earlier process of the sender.
                 namingOnlyThemselves.computeIfPresent(from.node(), (_, boot) -> boot == from.boot() ? boot : null);
                 addresses.heardFrom(from.node(), known.address(), System.nanoTime());
             } else if (message instanceof EpochMessage.Join join
@@ -173,6 +174,8 @@ public final class EpochMessenger {
             } else if (message instanceof EpochMessage.NamesOnlyItself) {
                 namingOnlyThemselves.put(from.node(), from.boot());
             }
+            // A `Known` message, which states the sender's epoch, comes with every heartbeat. The actor needs it only
+            // if the epochs differ.
             boolean isRelevant =
                     !(message instanceof EpochMessage.Known known) || known.epoch() != identity.settingsVersion();
             if (isRelevant) {
@@ -184,6 +187,7 @@ public final class EpochMessenger {
     private boolean isCallOfOtherCluster(FrameHeader header, EpochMessage.Known known) {
         return !header.cluster().equals(identity.cluster())
                 && !header.cluster().isNone()
+                // The parser expects "name=address". The name is a placeholder, since only the address is validated.
                 && NodeAddress.parse("any=" + known.address()) != null;
     }
 

@@ -26,6 +26,7 @@ final class MoveRate {
             return;
         }
         int left = Moves.left(formed.partitionMap(), plan.target());
+        // Start a new measurement when the plan starts or resumes, or when it has gained moves.
         if (!isRunning || left > leftAtFirst) {
             isRunning = true;
             leftAtFirst = left;

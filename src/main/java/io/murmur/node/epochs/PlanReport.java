@@ -113,6 +113,8 @@ final class PlanReport {
         Map<NodeId, Integer> copies = new TreeMap<>();
         for (int partition = 0; partition < map.partitions().count(); partition++) {
             for (NodeId node : plan.target().replicasOf(partition)) {
+                // A node must fetch each planned replica that it lacks. A node that will be replaced must fetch all
+                // of them.
                 copies.merge(node, map.isReplica(node, partition) && !isToBeReplaced(node) ? 0 : 1, Integer::sum);
             }
         }
@@ -123,6 +125,7 @@ final class PlanReport {
         long bytes = replicaBytes
                 * copies.values().stream().mapToInt(Integer::intValue).sum();
         double measured = host.rate().bytesPerSecond();
+        // Without a measured rate, assume that each node that fetches data does so at the maximum rate.
         double rate = measured > 0
                 ? measured
                 : bytesPerSecondMax

@@ -62,6 +62,7 @@ public final class Plans implements PlanService {
 
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> proposalOf(String action, List<String> arguments) {
         Planning.Kind kind = Planning.Kind.of(action);
+        // Check a namespace change here, because the search for keys blocks and must not run in the epoch actor.
         if (kind == Planning.Kind.NAMESPACE && !arguments.isEmpty()) {
             FormedCluster.Rules planned = Objects.requireNonNull(
                     changesOf(kind, arguments, host.formed()).getFirst().rules());
@@ -124,6 +125,8 @@ public final class Plans implements PlanService {
                         .toList();
             case REPLACE -> {
                 String replacement = requireCount(arguments, 1, 2).getLast();
+                // Only the name of the replacement is needed. A placeholder address lets the address parser validate
+                // it.
                 yield List.of(new Planning.Change(
                         kind,
                         arguments.getFirst(),

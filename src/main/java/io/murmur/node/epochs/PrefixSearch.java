@@ -67,7 +67,9 @@ public final class PrefixSearch {
     /// Scans all keys for a key of the namespace, for as long as `shouldContinue` returns true. Blocks.
     Steps.Prefix search(String name, BooleanSupplier shouldContinue) {
         Namespaces reserving = namespaces.current().changing(name);
+        // One loop covers all pairs of database and partition: index = database * partitions + partition.
         for (int at = 0; at < partitions * databases.getAsInt(); at++) {
+            // An empty page with cursor 0 starts the scan of this partition.
             Outcome page = new Outcome.Listed(List.of(), 0, false);
             while (page instanceof Outcome.Listed(_, var from, var isLast) && !isLast) {
                 CompletableFuture<Outcome> reply = new CompletableFuture<>();

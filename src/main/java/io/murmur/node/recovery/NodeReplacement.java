@@ -50,6 +50,8 @@ public final class NodeReplacement {
             BootstrapPhase phase = new BootstrapFile(dataDirectory.file(BootstrapFile.NAME))
                     .read(name, self.node())
                     .phase();
+            // `Barred` means that the cluster knows this node's name under another node id. That id is vacant if the
+            // recovery has declared its data directory lost.
             if (phase instanceof BootstrapPhase.Barred(var cluster, var missing)
                     && cluster.equals(recovery.cluster())
                     && recovery.isVacant(missing)

@@ -128,12 +128,15 @@ public final class RecoveryHandler implements RecoveryService {
         }
         String obstacle = obstacle(view, named);
         if (obstacle == null && shouldApply) {
+            // The new recovery gets the next number, and a random mark that distinguishes it from a concurrent
+            // recovery with the same number.
             recovery.adopt(
                     new Recovery(formed.cluster(), known.number() + 1, random.nextLong(), named, new TreeMap<>()));
         }
         return obstacle;
     }
 
+    /// Returns why the declaration must be refused, or null if it is allowed.
     private @Nullable String obstacle(MembershipView view, SortedMap<NodeId, Long> named) {
         for (MemberView member : view.members()) {
             if (!named.containsKey(member.node())
@@ -149,6 +152,7 @@ public final class RecoveryHandler implements RecoveryService {
         return null;
     }
 
+    /// Returns whether every partition has enough serving replicas to refill the others without a recovery.
     private boolean refillsAutomatically(MembershipView view) {
         return cluster.get().partitionMap().replicaSets().stream().allMatch(replicas -> {
             List<NodeId> intact = new ArrayList<>(replicas.nodes());

@@ -55,8 +55,10 @@ public final class RecoveryState {
     /// Whether the data directory was restored to an older state, and no recovery has named it as a survivor since.
     private boolean isRestored;
 
+    /// The rules that decide which recovery is the latest. Null until this node is a member of a cluster.
     private @Nullable RecoveryLedger ledger;
     private BooleanSupplier holdsNothing = () -> false;
+    /// The incarnation of this data directory that a recovery is refilling, or 0 if no refill is in progress.
     private volatile long filledAs;
 
     /// Creates the state of a node that is not yet a member of its cluster. See [#belongTo].
@@ -84,6 +86,7 @@ public final class RecoveryState {
         filledAs = stored.filledAs();
         replicas = own;
         isRestored = dataDirectory.isRebuilding() && !isFilling();
+        // Resume a refill that a restart has interrupted.
         if (filledAs == self.incarnation()) {
             own.recover(stored.recovery().named().keySet());
         } else if (!stored.recovery().isNone()) {
@@ -116,6 +119,7 @@ public final class RecoveryState {
                 || !own.isRebuilt()) {
             return;
         }
+        // Storing 0 records that no refill is in progress.
         if (store(0, known.known())) {
             own.recovered(known.known().named().keySet());
         }
@@ -186,6 +190,8 @@ public final class RecoveryState {
         if (known == null) {
             return;
         }
+        // With the same number and mark, this is an update of the known recovery, and the refill state stays as it
+        // is.
         boolean isNew = recovery.number() != known.known().number()
                 || recovery.mark() != known.known().mark();
         // Even a data directory that is not being rebuilt may have a replica that lacks data.

@@ -68,12 +68,14 @@ final class RestoreHistory {
                         "murmur recover cannot tell whether a restored copy was superseded"));
         this.incarnation = dataDirectory.identity().incarnation();
         Contacts stored = file.read();
+        // The contacts of another incarnation belong to an earlier restore.
         this.contacts = stored.incarnation() == incarnation ? stored : Contacts.NONE;
     }
 
     /// Records that the given nodes hold current data and can send it to this node.
     synchronized void recordContact(List<String> names, long wallMillis) {
         Set<String> all = new TreeSet<>(contacts.names());
+        // Write the file only if a name is new.
         if (all.addAll(names)) {
             contacts = new Contacts(incarnation, wallMillis, List.copyOf(all));
             file.keep(contacts);

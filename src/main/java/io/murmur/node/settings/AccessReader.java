@@ -76,6 +76,7 @@ public final class AccessReader {
     /// everybody. The user `default` is also rejected if its rules are an unset variable, because without rules it
     /// has all permissions.
     private static ConfiguredUser readOne(ConfigReader userConfig, String name) {
+        // The user is described by the arguments of ACL SETUSER, for example: on ~app:* +@read >secret
         List<String> words = new ArrayList<>();
         words.add("on");
         if (userConfig.isSet(RULES)) {
@@ -100,6 +101,7 @@ public final class AccessReader {
             passwords.addAll(several);
         }
         MissingVariable variable = missingPassword(userConfig);
+        // `TEXT` means that the variable is only a part of a password, which would be weaker without it.
         if (variable != null && (passwords.isEmpty() || variable.effect() == MissingVariable.Effect.TEXT)) {
             userConfig.refuse(
                     variable.isAt(userConfig.pathOf(PASSWORD)) ? PASSWORD : PASSWORDS, "a password, or left out");

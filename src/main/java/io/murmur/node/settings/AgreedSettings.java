@@ -28,6 +28,8 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
     /// @throws BadSettings if a later version has stored settings that this version does not know
     public static AgreedSettings of(ClusterTerms configured, String self, FormedCluster formed) throws BadSettings {
         List<String> overruled = new ArrayList<>();
+        // In the first epoch, the members are still those that formed the cluster, so the file should list exactly
+        // them.
         if (formed.epoch() == 1) {
             compareNodes(configured, formed, overruled);
         } else if (Founders.wouldFormAlone(configured, self, formed)) {
@@ -63,6 +65,7 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
 
     private static String messageFor(TermsDifference difference) {
         String key = difference.key();
+        // `here` is the value in this node's configuration, and `there` is the value of the cluster.
         if (difference.there().equals(TermsDifference.NOT_SET)) {
             return key + " has no effect, since the cluster was formed without it: its keys use"
                     + " murmur.namespaces.default";

@@ -71,6 +71,7 @@ final class ClusterReader {
                 requireReachable(address, texts.size() == 1);
             }
         }
+        // Report an empty list, unless reading the list has already reported a problem.
         if (texts.isEmpty() && cluster.problems().count() == before) {
             cluster.refuse(NODES, allowed);
         }
@@ -137,6 +138,8 @@ final class ClusterReader {
         DataLocation data = DataLocation.read(node, base);
         boolean isBindChosen = node.isSet("bind");
         NodeAddress own = ownAddress(internal);
+        // This node has no address, and that problem is already recorded. Return a placeholder, so that reading
+        // continues.
         if (own == null) {
             return new NodePlace(
                     new NodeAddress("", "", internal), bind, isBindChosen, redis, single, http, links, proxied, data);

@@ -58,6 +58,7 @@ public final class ClusterRules {
         List<Namespace> planned = read(next).all();
         List<Namespace> both = new ArrayList<>();
         for (Namespace one : old.all()) {
+            // Both lists have the same order, and the size of the result so far is the index of this namespace.
             Namespace other = planned.size() > both.size() ? planned.get(both.size()) : one;
             both.add(new Namespace(
                     one.name(),
@@ -80,7 +81,8 @@ public final class ClusterRules {
         return read(valuesOf(rules), rules.replicas()).namespaces().withGroupRanges(groupRangesOf(rules));
     }
 
-    /// Returns the group range of each namespace. See [Namespaces#groupRangeAt].
+    /// Returns the group range of each namespace. The group range selects the block of group ids that the Raft or
+    /// Paxos groups of the namespace use. Unless the text says otherwise, it is the index of the namespace.
     private static List<Integer> groupRangesOf(FormedCluster.Rules rules) {
         var parsed = SettingsText.parse(rules.settings());
         List<Integer> ranges = new ArrayList<>();
@@ -95,6 +97,7 @@ public final class ClusterRules {
     /// Adds each group range that differs from the index of its namespace to the settings text. If no range differs,
     /// the text stays readable for earlier versions.
     private static String withGroupRanges(String canonical, List<Integer> ranges) {
+        // The text has one "name{key=value,...}" per namespace, separated by spaces.
         String[] texts = canonical.split(" ", -1);
         for (int index = 0; index < texts.length; index++) {
             if (ranges.get(index) != index) {
@@ -225,6 +228,7 @@ public final class ClusterRules {
                 new TreeMap<>(before == null ? Objects.requireNonNull(values.get(NamespaceReader.DEFAULT)) : before);
         Map<String, String> given = pairsIn(settings, after.keySet());
         String protocol = given.getOrDefault(PROTOCOL, after.getOrDefault(PROTOCOL, ""));
+        // A switch to or from `passive` resets the quorums to the defaults of the new protocol.
         if (protocol.equals(PASSIVE) != PASSIVE.equals(after.get(PROTOCOL))) {
             QUORUMS.forEach(key -> after.put(key, protocol.equals(PASSIVE) ? "1" : "majority"));
         }
@@ -248,6 +252,7 @@ public final class ClusterRules {
 
     /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit`.
     private static void requireMeaning(String key, ReplicationProtocol protocol) {
+        // The argument is `together`, which makes no difference here.
         String ignored = switch (protocol.kind(true)) {
             case NamespaceKind.Leaderless _ -> null;
             case NamespaceKind.Raft _ ->

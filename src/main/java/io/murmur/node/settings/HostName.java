@@ -21,6 +21,7 @@ public final class HostName {
         String lower = host.toLowerCase(Locale.ROOT);
         int port = lower.lastIndexOf(':');
         String name = port < 0 ? lower : lower.substring(0, port);
+        // For example, "DB.Example.org.:7380" becomes "db.example.org:7380".
         return name.endsWith(".") ? name.substring(0, name.length() - 1) + lower.substring(name.length()) : lower;
     }
 
@@ -29,6 +30,7 @@ public final class HostName {
     ///
     /// @param alone whether the cluster has no other nodes
     public static @Nullable String flaw(String host, boolean alone) {
+        // No other node connects to a single node, so it needs only a name that Pekko accepts as its own.
         if (alone ? UNDERSCORE_LAST.matcher(host).find() : host.contains("_")) {
             return "has an underscore, which host names must not have; give the machine another name, or write its IPv4"
                     + " address";

@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the configuration blocks that consist mostly of numeric limits.
+/// Reads the configuration blocks that consist mostly of numeric limits. Each method reads one block. The two numbers
+/// after a key are the lowest and the highest allowed value, in bytes for sizes and in milliseconds for durations.
 final class LimitReader {
 
     static final int LANES_MAX = 64;
@@ -171,6 +172,7 @@ final class LimitReader {
         if (max < min) {
             bootstrap.refuse("round-max", "at least murmur.formation.round-min");
         }
+        // The problem has been recorded. Taking the minimum only keeps the constructor from throwing.
         return new BootstrapLimits(Math.min(min, max), max, bootstrap.millis("founder-wait", 0, 10 * MINUTE));
     }
 

@@ -153,7 +153,9 @@ final class NamespaceReader {
         }
     }
 
-    /// Returns the text with which the cluster stores a namespace. See [SettingsText].
+    /// Returns the text with which the cluster stores a namespace, for example
+    /// `orders{write-owners=2,read-owners=2,conflict=siblings,durability=fsync}`. The stored text uses the former
+    /// names of the quorum keys. [SettingsText] parses it.
     private static String describe(Namespace namespace) {
         return namespace.name() + "{write-owners=" + namespace.writeQuorum() + ",read-owners="
                 + namespace.readQuorum() + ",conflict=" + wordFor(CONFLICT_RULES, namespace.conflict())

@@ -76,6 +76,7 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     public static OpenFiles of(long free, int nodes, int redisMax, int httpMax) {
         int betweenNodes = nodes * PER_NODE;
         long rest = Math.max(0, free - RESERVED_PERMANENT - RESERVED_TEMPORARY - betweenNodes);
+        // The database gets a quarter, HTTP an eighth, and Redis clients the rest, each within its bounds.
         int tables = Math.clamp(rest / 4, TABLES_MIN, TABLES_MAX);
         int http = Math.clamp(rest / 8, 1, httpMax);
         int redis = Math.clamp(rest - tables - http, 1, redisMax);
@@ -84,6 +85,7 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
 
     /// Returns how many free descriptors all configured limits need together.
     public static long needed(int nodes, int redisMax, int httpMax) {
+        // HTTP gets an eighth of the descriptors, so its full limit needs eight times as many.
         return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax)
                 + RESERVED_PERMANENT
                 + RESERVED_TEMPORARY
@@ -93,6 +95,7 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     static long parse(List<String> lines) {
         for (String line : lines) {
             if (line.startsWith(LINE)) {
+                // The line has the form "Max open files  1024  4096  files". The first number is the soft limit.
                 String soft = line.substring(LINE.length()).strip().split("\\s+", 2)[0];
                 return soft.equals("unlimited") ? UNLIMITED : Long.parseLong(soft);
             }

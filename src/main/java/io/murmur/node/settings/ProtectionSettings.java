@@ -38,6 +38,8 @@ public record ProtectionSettings(Set<Protection> demanded, Set<Protection> waive
         classify(
                 Protection.CLIENT_CERTIFICATES,
                 tls.clientCertificates(),
+                // Switching client encryption off also switches client certificates off, because only TLS carries
+                // them.
                 isExplicit(modes, "client-certificates") || waived.contains(Protection.CLIENT_ENCRYPTION),
                 demanded,
                 waived);

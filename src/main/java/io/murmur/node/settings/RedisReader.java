@@ -51,6 +51,8 @@ final class RedisReader {
             long requestBytesMax = redis.valueOf(REQUEST) == null
                     ? Math.min(DEFAULT_REQUEST_BYTES, pipeline.bytesHard())
                     : redis.size(REQUEST, 128, GIB);
+            // The largest value that the other limits allow: it must fit into a request with its key, twice into a
+            // message between nodes, and several times into the server's total.
             long capacityBytes = Math.min(
                     Math.min(requestBytesMax - keyBytesMax, messageBytesMax / 2), totalBytesMax / VALUES_AT_ONCE);
             RedisServerSettings settings = new RedisServerSettings(

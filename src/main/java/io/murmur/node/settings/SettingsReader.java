@@ -64,6 +64,7 @@ final class SettingsReader {
             Config own = namespaces.getConfig(key);
             Config whole = own.withFallback(fallback);
             Map<String, Object> values = whole.root().unwrapped();
+            // A namespace that cannot have a commit protocol must not inherit one.
             if (!own.hasPathOrNull(NamespaceReader.COMMIT)
                     && !NamespaceReader.mayCommit(values.get("protocol"), values.get("together"))) {
                 whole = whole.withValue(
@@ -111,6 +112,7 @@ final class SettingsReader {
         BootstrapLimits bootstrap = limits.bootstrap();
         LogSettings log = limits.log();
         ShutdownSettings shutdown = limits.shutdown();
+        // A reader returns null only after it has recorded a problem, so nothing is null past this line.
         problems.throwIfAny();
         List<String> warnings = new ArrayList<>(earlierWarnings);
         problems.missing().stream()

@@ -57,6 +57,7 @@ final class TlsReader {
             return TlsSettings.OFF;
         }
         boolean isOn = clients != TlsMode.OFF || nodes != TlsMode.OFF;
+        // A certificate and its key are useful only together, so each requires the other.
         require(CERTIFICATE, certificate, isOn || key != null);
         require(KEY, key, isOn || certificate != null);
         require(AUTHORITIES, authorities, clientCertificates != TlsMode.OFF || nodes != TlsMode.OFF);

@@ -50,6 +50,7 @@ final class TransferReader {
                 || transfer.problems().count() > before) {
             return null;
         }
+        // By default, a message is no larger than what one peer may have in transfer in either direction.
         int messageBytesMax = transfer.valueOf(MESSAGE) == null
                 ? (int) Math.min(
                         DEFAULT_MESSAGE_BYTES, Math.min(outgoing.bytesPerPeerMax(), incoming.bytesPerPeerMax()))
@@ -97,6 +98,7 @@ final class TransferReader {
         if (lifetimeMax < resend) {
             timeoutConfig.refuse("lifetime-max", "at least " + timeoutConfig.pathOf("resend-interval"));
         }
+        // Resends back off up to `BACKOFF_MAX` intervals. The timeout must cover two of the longest pauses.
         if (silence < 2 * TransferLimits.Timeouts.BACKOFF_MAX * resend) {
             timeoutConfig.refuse("silence-timeout", "at least 16 times " + timeoutConfig.pathOf("resend-interval"));
         }

@@ -66,11 +66,14 @@ public final class AddressBook {
         FormedCluster before = epoch;
         epoch = formed;
         FormedCluster.Member self = formed.member(own.name());
+        // A node can become relocated only with its first epoch. It stays relocated until an epoch records its
+        // address.
         isRelocated = (before == null || isRelocated)
                 && formed.epoch() > 1
                 && self != null
                 && !isSame(self.address(), own.target());
         if (before != null) {
+            // An address that the new epoch changes overrides what the member has reported.
             heard.keySet().removeIf(node -> !addressIn(before, node).equals(addressIn(formed, node)));
         } else if (isRelocated) {
             LOG.warn(
@@ -104,6 +107,7 @@ public final class AddressBook {
         (isRelocated ? configured : agreed).addresses().forEach(address -> all.put(address.name(), address));
         for (Heard one : heard.values()) {
             NodeAddress address = one.address();
+            // A reported address replaces a known one only if the configuration or the epoch also has it.
             if (!all.containsKey(address.name()) || isIn(configured, address) || isIn(agreed, address)) {
                 all.put(address.name(), spelledAsKnown(address, agreed));
             }

@@ -61,6 +61,8 @@ public final class DuplicateNodes {
         found = true;
     }
 
+    /// Handles a report of the address at which a process of some node runs. The report is either about this node
+    /// or about another one.
     void hear(Peer from, ObservedAddress observed) {
         if (observed.node().equals(detector.node())) {
             execute(detector.own(observed, starts.get()));
@@ -79,6 +81,8 @@ public final class DuplicateNodes {
             case Step.Found _ -> found = true;
             case Step.Reply(var address, var observed) -> greeter.greet(address, observed);
             case Step.Forward(var address, var observed) -> {
+                // The process runs at another address than expected. Notify both addresses, so that two processes of
+                // the same node learn of each other.
                 greeter.greet(address, observed);
                 greeter.greet(observed.address(), observed.at(address));
             }

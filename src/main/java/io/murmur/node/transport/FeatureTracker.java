@@ -63,6 +63,7 @@ public final class FeatureTracker implements CommonFeatures {
                         .map(FormedCluster.Member::node)
                         .filter(node -> !node.equals(self))
                         .toList(),
+                // A cluster that is past its first epoch supports epochs, even if the file is lost.
                 Math.max(stored.common(), formed.epoch() > 1 ? Feature.EPOCHS.level() : 0),
                 stored.databases(),
                 directory.level());
@@ -98,18 +99,20 @@ public final class FeatureTracker implements CommonFeatures {
         }
     }
 
-    /// See [FeatureAgreement#admits].
+    /// Returns whether a node that asks to join supports all features that the cluster uses.
     public synchronized boolean admits(NodeId applicant) {
         return agreement.admits(applicant);
     }
 
-    /// See [FeatureAgreement#isOutdated].
+    /// Returns whether the sender of a frame has reported a feature level below the common one. Such a process
+    /// could misread messages and rows.
     synchronized boolean isOutdated(FrameHeader header) {
         return header.cluster().equals(cluster)
                 && agreement.isOutdated(header.sender().node());
     }
 
-    /// See [FeatureAgreement#supports]. The same frame ends with a [LevelAnnouncement].
+    /// Records that the sender's release supports a higher level than its data directory has. The same frame ends
+    /// with a [LevelAnnouncement].
     synchronized void supports(FrameHeader header, LevelSupported level) {
         if (header.cluster().equals(cluster)) {
             agreement.supports(header.sender().node(), header.sender().boot(), level);
@@ -118,6 +121,7 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// Records the level that the sender of a heartbeat or of a join request has reported.
     synchronized void levelReported(FrameHeader header, LevelAnnouncement level) {
+        // A node that asks to join reports the common level 0.
         if (level.common() == 0) {
             agreement.applied(header.sender().node(), level);
         }
@@ -153,6 +157,7 @@ public final class FeatureTracker implements CommonFeatures {
     /// cluster stays at its level, and the next heartbeat causes a retry.
     private void raiseDirectory() {
         int level = agreement.supportedByAll();
+        // Nothing to do unless the level is above the one that this node already announces for its directory.
         if (level <= agreement.own().own()) {
             return;
         }

@@ -121,6 +121,7 @@ public final class FrameGreeter implements AddressSender {
             }
             messages.add(new FramedMessage(new LinkOffered(linkPort), Timing.NONE));
         }
+        // The announced level is that of the data directory. If this release supports a higher one, report that too.
         if (level != null && level.own() < Feature.ownLevel()) {
             messages.add(new FramedMessage(new LevelSupported(Feature.ownLevel()), Timing.NONE));
         }

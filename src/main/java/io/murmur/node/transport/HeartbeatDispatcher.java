@@ -92,6 +92,8 @@ public final class HeartbeatDispatcher implements MembershipMessages {
 
     @Override
     public void greeted(FrameHeader header, Message message) {
+        // These fields are null until open() is called. Until then, the guards below drop the messages that only a
+        // member handles.
         ActorRef<MembershipActor.Command> members = membership;
         FeatureTracker tracker = features;
         DuplicateNodes duplicateNodes = duplicates;
@@ -178,6 +180,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         }
     }
 
+    /// Returns whether a message about this sender may be logged, and if so, starts the next interval.
     private synchronized boolean mayLog(String senderId) {
         long now = System.nanoTime();
         Long last = loggedNanos.get(senderId);

@@ -12,6 +12,7 @@ public final class LocalExchange implements LocalActors {
 
     private volatile @Nullable LocalActors open;
 
+    /// Starts to forward messages to `actors`.
     public void open(LocalActors actors) {
         open = actors;
     }

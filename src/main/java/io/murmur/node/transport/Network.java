@@ -48,6 +48,7 @@ public interface Network {
             if (!bound.isAnyLocalAddress()) {
                 return bound.getHostAddress();
             }
+            // Connecting a UDP socket only selects the route. Port 9 is the discard service.
             socket.connect(InetAddress.ofLiteral("192.0.2.1"), 9);
             return socket.getLocalAddress().getHostAddress();
         } catch (IOException | UncheckedIOException noRoute) {

@@ -76,6 +76,7 @@ public final class NetworkCheck {
             for (int at = 0; at < names.size(); at++) {
                 resolved.put(
                         names.get(at),
+                        // invokeAll() cancels the lookups that miss the timeout. Such a host counts as unresolved.
                         answers.get(at).isCancelled()
                                 ? List.of()
                                 : answers.get(at).get());
@@ -132,6 +133,8 @@ public final class NetworkCheck {
                 problems.add(message);
             }
         } else if (remote == null
+                // No other node is known to be on another machine. This node must still listen on its own configured
+                // address.
                 && !bound.isEmpty()
                 && isLocalButNotBound(addressesOf(place.address().host()))) {
             problems.add("murmur.node.bind is " + shown(host) + ", but murmur.cluster.nodes has this node at "

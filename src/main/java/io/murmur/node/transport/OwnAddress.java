@@ -48,6 +48,7 @@ public final class OwnAddress {
             health.getResponseCode();
             String process = health.getHeaderField(HttpServer.PROCESS);
             health.disconnect();
+            // The header begins with the node id and ends with the boot number. The first release does not send it.
             return process == null
                     ? duplicateOfFirstRelease()
                     : messageIfDuplicate(process.startsWith(node), process.endsWith(boot));

@@ -41,6 +41,7 @@ final class OwnSockets {
     private static String inode(Path descriptor) throws IOException {
         try {
             String target = Files.readSymbolicLink(descriptor).toString();
+            // The link of a socket reads, for example, "socket:[12345]".
             return target.startsWith("socket:[") ? target.substring("socket:[".length(), target.length() - 1) : "";
         } catch (NoSuchFileException closed) {
             return "";

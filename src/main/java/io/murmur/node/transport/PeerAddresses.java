@@ -71,6 +71,7 @@ public final class PeerAddresses {
         if (greetings.merge(target, 1, Integer::sum) % TRY_ALL_FORMS_EVERY != 0) {
             return List.of(target);
         }
+        // The lookup may block, so this call uses the result of an earlier lookup.
         inBackground(() -> otherForms.put(target, otherFormsOf(target)));
         List<String> all = new ArrayList<>(otherForms.getOrDefault(target, List.of()));
         all.addFirst(target);
@@ -89,6 +90,7 @@ public final class PeerAddresses {
             names.add(network.nameOf(address));
         }
         for (String name : List.copyOf(names)) {
+            // Add the short name, which ends at the first dot. The appended dot covers names that have none.
             names.add(name.substring(0, (name + ".").indexOf('.')));
         }
         names.remove(host);
@@ -98,6 +100,8 @@ public final class PeerAddresses {
                 .toList();
     }
 
+    /// Runs a lookup in the background, or skips it if another one is still running. The next heartbeat causes a
+    /// retry.
     private void inBackground(Runnable lookup) {
         if (lookingUp.compareAndSet(false, true)) {
             lookups.execute(() -> {
@@ -155,6 +159,7 @@ public final class PeerAddresses {
         }
         String message = "a node named " + node.name() + " reports the address " + target + ", but"
                 + " murmur.cluster.nodes has " + node + " here; configure the same address on both nodes";
+        // Log only if the message differs from the last one about this node.
         if (!message.equals(mismatches.put(node.name(), message))) {
             LOG.warn("{}", message);
         }

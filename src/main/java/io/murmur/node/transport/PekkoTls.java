@@ -38,6 +38,7 @@ public final class PekkoTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createClientSSLEngine(String host, int port) {
+        // While TLS is optional, connect without it to a node that is known not to use it.
         return !tls.isRequired() && plain.contains(host, port)
                 ? tls.connectingPlain(host, port)
                 : tls.connecting(host, port);

@@ -48,6 +48,7 @@ public final class PekkoTransport {
 
     /// Creates the Pekko cluster.
     public void found() {
+        // In Pekko, a node forms a new cluster by joining itself.
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
     }
 

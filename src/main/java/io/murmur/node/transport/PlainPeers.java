@@ -61,6 +61,8 @@ final class PlainPeers {
         }
     }
 
+    /// Sends the first message of a TLS handshake, and returns whether the other end closes or resets the
+    /// connection instead of replying.
     private static boolean closesOnHandshake(Socket socket, SSLEngine engine) throws IOException {
         ByteBuffer clientHello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
         engine.wrap(ByteBuffer.allocate(0), clientHello);

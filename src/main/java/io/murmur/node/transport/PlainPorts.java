@@ -18,6 +18,7 @@ public final class PlainPorts {
 
     private static final PlainPortAnnouncement UNKNOWN = new PlainPortAnnouncement(0, false, false);
 
+    /// An announcement, with the boot number that identifies the process that sent it.
     private record Received(long boot, PlainPortAnnouncement report) {}
 
     private final Supplier<@Nullable MembershipView> members;

@@ -37,6 +37,8 @@ final class TcpTable {
         return all;
     }
 
+    /// Parses the table. Addresses are hexadecimal: `0100007F:1CD4` is 127.0.0.1, port 7380.
+    ///
     /// @param lines the lines of the table, including the header
     static List<Connection> parse(List<String> lines) {
         return lines.stream()

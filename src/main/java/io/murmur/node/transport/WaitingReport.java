@@ -46,6 +46,7 @@ public final class WaitingReport implements AutoCloseable {
                 this::check, CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
+    /// Reports `detail` at once, and starts to probe the named nodes periodically.
     public synchronized void waitFor(String detail, List<String> names) {
         now = new Waiting(detail, names);
         listener.accept(detail);
@@ -97,6 +98,7 @@ public final class WaitingReport implements AutoCloseable {
     }
 
     private synchronized void explain(Waiting seen, String reasons) {
+        // Probing takes time. Drop the result if the node has since begun to wait for something else.
         if (seen.equals(now)) {
             listener.accept(seen.detail + ". " + reasons);
         }

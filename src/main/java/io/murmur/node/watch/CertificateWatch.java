@@ -183,6 +183,7 @@ public final class CertificateWatch {
         found.warnings().stream().filter(each -> isDue(each, now)).forEach(each -> LOG.warn("TLS: {}", each));
         List<String> current = new ArrayList<>(found.errors());
         current.addAll(found.warnings());
+        // Forget solved problems, so that they are logged at once if they return.
         logged.keySet().retainAll(current);
     }
 

@@ -31,6 +31,7 @@ public final class ClockWatch {
     /// @param wallMillis the cluster's time, on which most clocks agree
     /// @param writtenMillis the latest timestamp of a write on this node
     public void check(long nanos, long wallMillis, long writtenMillis) {
+        // The offset between wall time and monotonic time is constant unless the wall time jumps.
         long offset = wallMillis - nanos / NANOS_PER_MILLI;
         long jump = hasChecked ? offset - offsetMillis : 0;
         hasChecked = true;
@@ -45,6 +46,7 @@ public final class ClockWatch {
         }
         long ahead = writtenMillis - wallMillis;
         boolean wasAhead = aheadMillis > 0;
+        // Hysteresis: the lead is first reported at the threshold, and then until it has fallen to 0.
         aheadMillis = ahead >= (wasAhead ? 0 : REPORTED_MILLIS_MIN) ? ahead : 0;
         if (aheadMillis > 0 && !wasAhead) {
             LOG.warn(

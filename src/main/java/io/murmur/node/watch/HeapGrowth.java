@@ -34,6 +34,7 @@ public final class HeapGrowth {
                         collect(pool);
                     }
                 },
+                // The listener needs no filter and no handback object.
                 null,
                 null);
     }

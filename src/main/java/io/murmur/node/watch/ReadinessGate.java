@@ -81,6 +81,7 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
             }
             if (millis >= probeAt) {
                 probeAt = millis + PROBE_MILLIS;
+                // Connecting may block, so it runs on another thread. A later iteration sees the result.
                 Thread.startVirtualThread(() -> {
                     List<InetSocketAddress> found = view.unreachable().stream()
                             .filter(ReadinessGate::accepts)

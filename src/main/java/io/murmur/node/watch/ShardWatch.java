@@ -50,6 +50,7 @@ public final class ShardWatch implements AutoCloseable {
         this.bypass = bypass;
         this.watch = new ThreadWatch(loop, this::cpuNanos, isWaiting, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
         this.stuckMessage = "the thread of raft and paxos namespaces has made no progress for " + stuckMillis + " ms";
+        // An executor does not expose its thread, so a task records it.
         loop.execute(() -> thread = Thread.currentThread());
         var _ = scheduler.scheduleWithFixedDelay(
                 this::check, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);

@@ -28,6 +28,7 @@ public final class ThreadWatch {
     private volatile boolean isProbePending;
     private volatile boolean wasWaiting;
     private boolean hasChecked;
+    /// The time of the last check at which the loop was free.
     private long freeNanos;
     /// The loop's processor time at the last check. Negative if the loop had run the probe task by then.
     private long usedNanos = -1;
@@ -61,8 +62,11 @@ public final class ThreadWatch {
         if (nanos - freeNanos > stuckNanos) {
             return State.STUCK;
         } else if (hasProbeRun) {
+            // The probe has run. The loop is free unless the probe found that its work is stalled.
             return freeNanos == nanos ? State.FREE : State.BLOCKED;
         }
+        // The probe is still queued. If the thread has used the processor since the last check, it is busy with a
+        // long task. Otherwise it is waiting.
         return usedBefore >= 0 && usedNanos > usedBefore ? State.OCCUPIED : State.BLOCKED;
     }
 
