@@ -70,7 +70,8 @@ public final class LatencyMetrics {
         names.put(node, name);
     }
 
-    /// Records the critical path of an operation whose outcome has been delivered.
+    /// Records the critical path of an operation whose outcome has been delivered. The critical path is the
+    /// sequence of spans that the client has actually waited for.
     void record(OperationKind kind, List<Span> path) {
         EnumMap<TimeKind, Timer> timers = kind.isWrite() ? writes : reads;
         long network = 0;
@@ -96,6 +97,7 @@ public final class LatencyMetrics {
 
     private StageTotals totals(Span span) {
         Map<NodeId, StageTotals> nodes = Objects.requireNonNull(stages.get(span.stage()));
+        // Try a plain lookup first, because the capturing lambda would be allocated on every call.
         StageTotals known = nodes.get(span.node());
         return known != null ? known : nodes.computeIfAbsent(span.node(), node -> newTotals(span.stage(), node));
     }

@@ -239,6 +239,7 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of the scrub, which checks stored rows for corruption, and of the repair of corrupt
     /// rows.
     public void bindScrub(ScrubStatistics scrub) {
+        // Read the field on each call, because bindRowScrub() may be called later.
         Supplier<@Nullable RowScrub> consensusScrub = () -> rowScrub.get();
         bindings.counter(
                 "murmur.scrub.rows",
@@ -342,6 +343,7 @@ public final class NodeMetrics implements AutoCloseable {
                 reasons.stream()
                         .map(reason -> MultiGauge.Row.of(Tags.of("reason", reason), 1))
                         .toList(),
+                // Overwrite the series that exist already.
                 true);
     }
 

@@ -97,6 +97,7 @@ public final class OperationMetrics {
 
     private Timer timerOf(OperationKind kind, String result) {
         Map<String, Timer> timers = of(failed, kind);
+        // Try a plain lookup first, because the capturing lambda would be allocated on every call.
         Timer known = timers.get(result);
         return known != null ? known : timers.computeIfAbsent(result, missing -> timer(kind, missing));
     }

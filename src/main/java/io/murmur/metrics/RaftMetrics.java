@@ -68,6 +68,7 @@ final class RaftMetrics {
         }
     }
 
+    /// The labels of a group of meters, and the namespace whose statistics these meters read.
     private record Series(String namespace, Tags tags) {
 
         Series and(String tag, String value) {

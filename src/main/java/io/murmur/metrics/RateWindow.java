@@ -4,6 +4,7 @@ package io.murmur.metrics;
 /// seconds. Thread-safe.
 final class RateWindow {
 
+    /// Eleven samples span ten intervals.
     private static final int SAMPLES = 11;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -29,6 +30,7 @@ final class RateWindow {
             return 0;
         }
         int newest = (sampleCount - 1) % SAMPLES;
+        // In a full ring buffer, the oldest sample is in the slot that is written next.
         int oldest = sampleCount < SAMPLES ? 0 : sampleCount % SAMPLES;
         long span = nanos[newest] - nanos[oldest];
         return span <= 0 ? 0 : (values[newest] - values[oldest]) * NANOS_PER_SECOND / span;
