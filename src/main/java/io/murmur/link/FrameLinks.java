@@ -60,6 +60,7 @@ public final class FrameLinks implements AutoCloseable {
     private final @Nullable NodeTls tls;
     private final long unverifiedMillisMax;
     private final Map<String, Link> links;
+    /// The links that [#tryToSend] has opened on trial, to nodes that have not announced their port.
     private final Map<String, Link> trialLinks = new ConcurrentHashMap<>();
 
     private volatile boolean isOccupied;
@@ -202,6 +203,7 @@ public final class FrameLinks implements AutoCloseable {
     public void tryToSend(String node, Place place, Frame frame) {
         Link link =
                 trialLinks.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, true, unverifiedMillisMax));
+        // The boot number of the process is not known yet, so 0 stands for it.
         link.reach(0, place, () -> {});
         var _ = link.send(frame);
     }
@@ -290,6 +292,7 @@ public final class FrameLinks implements AutoCloseable {
         @Override
         protected void initChannel(Channel channel) {
             connections.add(channel);
+            // Register the decrement first, so that a connection that is rejected below is also subtracted.
             var _ = channel.closeFuture().addListener(_ -> open.decrementAndGet());
             if (open.incrementAndGet() > rules.connectionsMax().getAsInt()) {
                 var _ = channel.close();
@@ -308,6 +311,7 @@ public final class FrameLinks implements AutoCloseable {
             channel.pipeline()
                     .addLast(
                             new SilenceLimit(isAnyPaused),
+                            // Each frame is preceded by its length. The decoder strips this prefix.
                             new LengthFieldBasedFrameDecoder(
                                     FrameWriter.LENGTH_BYTES + rules.frameBytesMax(),
                                     0,

@@ -22,6 +22,7 @@ final class FrameReader extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {
+        // An empty frame is a heartbeat, which is echoed.
         if (!body.isReadable()) {
             var _ = context.writeAndFlush(LinkHeartbeat.PING);
             return;

@@ -56,7 +56,8 @@ final class Link {
         this.unverifiedMillisMax = unverifiedMillisMax;
     }
 
-    /// See [FrameLinks#send].
+    /// Sends a frame, unless the link is closed or paused or its buffer is full. Returns whether the frame was
+    /// accepted.
     boolean send(Frame frame) {
         Channel open = channel;
         if (open == null || !open.isWritable() || isPaused()) {
@@ -66,12 +67,13 @@ final class Link {
         return true;
     }
 
-    /// See [FrameLinks#pause].
+    /// Rejects frames for `millis`, but keeps the connection. Used when the node is alive but too busy to read.
     void pause(long millis) {
         pausedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         isPaused = true;
         Channel open = channel;
         LinkHeartbeat heartbeat = open == null ? null : open.pipeline().get(LinkHeartbeat.class);
+        // The busy node cannot reply to heartbeats, and that must not close the connection.
         if (heartbeat != null) {
             heartbeat.markAlive();
         }
@@ -84,7 +86,7 @@ final class Link {
         return isPaused;
     }
 
-    /// See [FrameLinks#isFull].
+    /// Returns whether the link is open and its write buffer is full.
     boolean isFull() {
         Channel open = channel;
         return open != null && open.isActive() && !open.isWritable();
@@ -95,7 +97,10 @@ final class Link {
         return open != null && open.isActive();
     }
 
-    /// See [FrameLinks#reach].
+    /// Connects to the process with the boot number `currentBoot`, unless the link already leads to it. Does not
+    /// block.
+    ///
+    /// @param ended called when the process has closed the connection and refuses new ones
     void reach(long currentBoot, FrameLinks.Place place, Runnable ended) {
         synchronized (this) {
             if (connecting || (isOpen() && boot == currentBoot)) {
@@ -221,6 +226,8 @@ final class Link {
             return;
         }
         bootstrap.connect(attempt.where()).addListener((ChannelFuture done) -> {
+            // A refused connection proves that the process has ended. A timeout does not, and Netty's exception for
+            // it is a subclass.
             if (done.cause() instanceof ConnectException && !(done.cause() instanceof ConnectTimeoutException)) {
                 attempt.ended().run();
                 return;

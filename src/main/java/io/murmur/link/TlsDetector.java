@@ -26,6 +26,7 @@ final class TlsDetector extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        // Peek at the byte without consuming it. Netty passes the buffered bytes on when this handler is removed.
         if (in.getByte(in.readerIndex()) == HANDSHAKE_RECORD) {
             context.pipeline().replace(this, null, tls.get());
         } else {
