@@ -39,6 +39,8 @@ public final class FrameDecoder {
     /// @param detail a message for the log
     public record Dropped(DropReason reason, @Nullable FrameHeader header, String detail) implements Result {}
 
+    /// The size of the format (1 byte), the flags (1 byte) and the number of sections (4 bytes). A section holds
+    /// one message.
     private static final int PREAMBLE_BYTES = 6;
 
     private final FrameLimits limits;
@@ -63,6 +65,7 @@ public final class FrameDecoder {
             return damage;
         }
         int content = frame.length() - FrameEncoder.CHECKSUM_BYTES;
+        // Skip the format byte, which has been checked.
         BytesReader in = new BytesReader(frame.bytes(), 0, content).skip(1);
         FrameHeader header = null;
         try {
@@ -127,6 +130,7 @@ public final class FrameDecoder {
     }
 
     private Result decodeSections(Frame frame, BytesReader in, FrameHeader header, int sections) {
+        // The count is not trusted yet, so allocate no more than the remaining bytes can hold.
         List<FramedMessage> messages = new ArrayList<>(Math.min(sections, in.remaining() / Section.BYTES_MIN));
         int skipped = 0;
         for (int i = 0; i < sections; i++) {
@@ -136,6 +140,7 @@ public final class FrameDecoder {
             BytesReader section = new BytesReader(frame.bytes(), from, length);
             int tag = section.u8();
             int flags = section.u8();
+            // A section with unknown flags is treated like one with an unknown tag.
             MessageKind kind = (flags & ~Section.FLAGS_KNOWN) == 0 ? MessageKind.ofTag(tag) : null;
             if (kind == null && (flags & Section.FLAG_REQUIRED) != 0) {
                 return dropped(DropReason.UNKNOWN_REQUIRED, header, "a section has tag " + tag + ", flags " + flags);

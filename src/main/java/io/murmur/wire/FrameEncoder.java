@@ -41,6 +41,7 @@ public final class FrameEncoder {
             if (append(message, kind)) {
                 continue;
             }
+            // The message does not fit. Retry it in an empty frame. If that fails too, it is oversized.
             sealInto(frames);
             begin(header);
             if (!append(message, kind)) {
@@ -61,6 +62,7 @@ public final class FrameEncoder {
     }
 
     private void begin(FrameHeader header) {
+        // The 0 is a placeholder for the number of sections, which is filled in when the frame is finished.
         out.reset().u8(FORMAT).u8(header.flags()).i32(0);
         header.writeTo(out);
         sections = 0;
@@ -86,8 +88,10 @@ public final class FrameEncoder {
         if (sections == 0) {
             return;
         }
+        // Cut off the message that did not fit, if there is one.
         out.truncate(end);
         out.i32At(SECTIONS_AT, sections);
+        // Copy the bytes, with space at the end for the checksum.
         byte[] bytes = out.toByteArray(0, CHECKSUM_BYTES);
         checksum.reset();
         checksum.update(bytes, 0, end);

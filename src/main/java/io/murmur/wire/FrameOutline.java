@@ -36,6 +36,7 @@ public record FrameOutline(NodeId sender, List<MessageKind> kinds, int linkPort)
         List<MessageKind> kinds = new ArrayList<>();
         int linkPort = 0;
         for (int i = 0; i < sections; i++) {
+            // A section holds one message: its length, a tag, flags, the timing and the body.
             BytesReader section = in.slice(in.i32()).reader();
             MessageKind kind = MessageKind.ofTag(section.u8());
             if (kind != null) {

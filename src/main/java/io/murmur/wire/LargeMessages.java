@@ -60,6 +60,8 @@ public final class LargeMessages {
         }
         Section.Head head = Section.headOf(section.slice(0, Math.min(section.length(), Section.HEAD_BYTES_MAX)));
         int bodyAt = head.bodyAt();
+        // The subject identifies the message, so that a retry is recognized. It covers only the body, because the
+        // timing differs between retries.
         Subject subject = new Subject(
                 to.node(),
                 to.boot(),
@@ -73,6 +75,7 @@ public final class LargeMessages {
     /// Handles a message about a transfer.
     public void on(NodeId from, ChunkMessage message, Now now, Outputs<TransferResult> out) {
         switch (message) {
+            // Only the sender of a transfer withdraws it, so this message is for the receiving side.
             case ChunkMessage.Stopped stopped
             when stopped.reason() == StopReason.WITHDRAWN -> receiver.on(from, stopped, now, out);
             case ChunkMessage.ToSender toSender -> sender.on(from, toSender, now, out);

@@ -21,7 +21,8 @@ final class Section {
     /// The size of the length, the tag and the flags.
     static final int BYTES_MIN = Integer.BYTES + 2;
 
-    /// The maximum size of everything before the body, plus the correlation with which the body begins.
+    /// The maximum size of everything before the body, plus the correlation with which the body begins. The timing
+    /// consists of up to three varints of up to five bytes each.
     static final int HEAD_BYTES_MAX = BYTES_MIN + 3 * 5 + Long.BYTES;
 
     private Section() {}
@@ -29,6 +30,7 @@ final class Section {
     static void write(FramedMessage framed, MessageKind kind, BytesWriter out) {
         Timing timing = framed.timing();
         int start = out.size();
+        // The 0 is a placeholder for the length, which is filled in at the end.
         out.i32(0).u8(kind.tag());
         out.u8((kind.isRequired() ? FLAG_REQUIRED : 0) | (timing.isLimited() ? FLAG_LIMITED : 0));
         out.varint(timing.queueMicros()).varint(timing.serviceMicros());
@@ -41,7 +43,7 @@ final class Section {
 
     /// A section without its body.
     ///
-    /// @param correlation the first field of every body
+    /// @param correlation the first field of every body, which matches a reply to its request
     /// @param bodyAt the offset of the body
     record Head(MessageKind kind, long correlation, int bodyAt) {}
 
@@ -50,6 +52,7 @@ final class Section {
         BytesReader in = section.reader().skip(Integer.BYTES);
         MessageKind kind = MessageKind.ofTag(in.u8());
         int flags = in.u8();
+        // Skip the queue time, the service time and, if present, the remaining time.
         in.varint();
         in.varint();
         if ((flags & FLAG_LIMITED) != 0) {

@@ -9,8 +9,9 @@ import io.murmur.machine.transfer.message.ChunkMessage.Sent;
 import io.murmur.machine.transfer.message.ChunkMessage.Stopped;
 import io.murmur.machine.transfer.message.TransferId;
 
-/// Encodes the messages about transfers in pieces. Each body begins with the transfer id, whose number is the
-/// correlation.
+/// Encodes the messages with which a large message is transferred in pieces. The sender offers the transfer, the
+/// receiver grants a number of pieces, the sender sends them, and either side may stop. Each body begins with the
+/// transfer id, whose number is the correlation.
 final class ChunkBodies {
 
     private ChunkBodies() {}
@@ -18,6 +19,7 @@ final class ChunkBodies {
     static void writeOffered(Offered offered, BytesWriter out) {
         writeTransfer(offered.transfer(), out);
         out.i64(offered.targetBoot()).varint(offered.bytes()).varint(offered.pieceBytes());
+        // The remaining time is written plus 1, because it is -1 if there is no deadline, and varints are unsigned.
         out.i32(offered.checksum()).varint(offered.remainingMillis() + 1L);
     }
 

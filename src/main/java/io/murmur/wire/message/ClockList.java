@@ -43,6 +43,7 @@ final class ClockList {
 
     static List<ReplicaClock> read(BytesReader in) {
         ClockList list = new ClockList(readActors(in));
+        // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
         int count = in.count(in.remaining() / CLOCK_BYTES_MIN);
         List<ReplicaClock> clocks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -71,6 +72,7 @@ final class ClockList {
         return clocks;
     }
 
+    /// Encodes, for each replica, the dots that a reply with missing writes covers.
     static void writeLooked(List<Looked> replicas, BytesWriter out) {
         ClockList list = begin(replicas.stream().map(Looked::dots), replicas.size(), out);
         for (Looked replica : replicas) {
@@ -98,6 +100,8 @@ final class ClockList {
         return replicas;
     }
 
+    /// Writes the table of writers and the number of clocks. Returns the object that encodes clocks with this
+    /// table.
     private static ClockList begin(Stream<PartitionClock> clocks, int count, BytesWriter out) {
         TreeSet<ActorId> named = new TreeSet<>();
         clocks.forEach(clock -> named.addAll(clock.byActor().keySet()));

@@ -84,6 +84,7 @@ final class Fields {
     }
 
     static List<Dot> readDots(BytesReader in) {
+        // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
         int count = in.count(in.remaining() / DOT_BYTES_MIN);
         List<Dot> dots = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -138,6 +139,8 @@ final class Fields {
     /// Reads an expiry time, for a write whose flags say that it has one.
     static long readEnd(BytesReader in) {
         long end = in.i64();
+        // Valid are a positive time and `KEPT` (-1), which keeps the old expiry. `PLAIN` (0) means no expiry, and
+        // contradicts the flag.
         if (end < Lifetime.KEPT || end == Lifetime.PLAIN) {
             throw new MalformedBytes("a value expires at " + end);
         }

@@ -20,7 +20,8 @@ import io.murmur.leaderless.value.StoredObject;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes the messages of audits (`murmur verify`) and of the scrub.
+/// Encodes the messages of audits (`murmur verify`) and of the scrub. Each body begins with the correlation, a number
+/// that matches a reply to its request.
 final class InspectionBodies {
 
     private static final int KEY_BYTES_MIN = 10;
@@ -47,6 +48,7 @@ final class InspectionBodies {
 
     static KeysListed readKeysListed(BytesReader in) {
         long correlation = in.i64();
+        // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
         int count = in.count(in.remaining() / KEY_BYTES_MIN);
         List<ListedKey> keys = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -83,6 +85,7 @@ final class InspectionBodies {
     }
 
     static void writeExplainKey(ExplainKey explain, BytesWriter out) {
+        // The two requests have the same fields.
         writeShowKey(new ShowKey(explain.correlation(), explain.partition(), explain.key()), out);
     }
 
@@ -131,6 +134,7 @@ final class InspectionBodies {
     static Inspected readInspected(BytesReader in) {
         long correlation = in.i64();
         int partition = Fields.readPartition(in);
+        // The next segment may be one past the last segment.
         int nextSegment = in.count(MerkleTree.SEGMENTS);
         int rows = Fields.readAmount(in);
         long bytes = in.varint();

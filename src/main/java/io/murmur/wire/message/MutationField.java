@@ -16,7 +16,7 @@ import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes the mutation of a write and the causal past of its writer within a message (`src/docs/formats.md`, "Fields
-/// of messages").
+/// of messages"). The causal past says which earlier writes of the key the writer has seen.
 ///
 /// A byte of flags says which parts are present. The parts themselves follow after the other fields of the message.
 /// The flags 4 and 8 are free for the enclosing message.
@@ -30,6 +30,7 @@ final class MutationField {
     /// to another data type instead.
     private static final int HAS_AMOUNT = 32;
 
+    /// The flag of an increment in its second round. The dot with which the first round added the amount follows.
     private static final int HAS_BEFORE = 64;
     private static final int HAS_TOTALS = 128;
 
@@ -92,6 +93,7 @@ final class MutationField {
 
     private static Mutation plain(int flags, @Nullable Value value, BytesReader in) {
         long end = has(flags, HAS_END) ? Fields.readEnd(in) : Lifetime.PLAIN;
+        // Without a value, the write only sets an expiry, so it cannot ask to keep the old one.
         if (value == null && end == Lifetime.KEPT) {
             throw new MalformedBytes("an expiry has no time");
         }

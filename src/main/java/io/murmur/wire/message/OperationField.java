@@ -27,6 +27,7 @@ final class OperationField {
 
     private static final int CONFIRM = 7;
 
+    /// The flags of a write. They use the two bits that [MutationField] leaves free.
     private static final int SENT_AGAIN = 4;
     private static final int SENT_ONCE = 8;
 
@@ -84,6 +85,7 @@ final class OperationField {
 
     private static ClientOperation.InSession readInSession(BytesReader in) {
         VersionVector seen = VersionVector.readFrom(in);
+        // This overload does not accept the session tag, so sessions cannot be nested.
         if (read(in.u8(), in) instanceof ClientOperation.OfKey operation) {
             return new ClientOperation.InSession(operation, seen);
         }

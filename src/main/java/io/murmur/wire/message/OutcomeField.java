@@ -45,6 +45,7 @@ final class OutcomeField {
     private static void writeWritten(Outcome.Written written, BytesWriter out) {
         Totals totals = written.past().totals();
         written.past().context().writeTo(out);
+        // The flags say which optional fields follow. A number of 0 and empty totals are omitted.
         out.u8((written.existed() ? EXISTED : 0)
                 | (written.number() == 0 ? 0 : HAS_NUMBER)
                 | (totals.isEmpty() ? 0 : HAS_TOTALS));

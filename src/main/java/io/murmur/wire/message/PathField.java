@@ -7,7 +7,8 @@ import io.murmur.machine.trace.Span;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes the spans of an operation within a message: their number, then stage, node and nanoseconds of each.
+/// Encodes the spans of an operation within a message. A span is the time that the operation spent in one stage on
+/// one node. The number of spans comes first, and then the stage, node and nanoseconds of each.
 final class PathField {
 
     private static final int BYTES_MIN = 1 + Long.BYTES + 1;
@@ -23,6 +24,7 @@ final class PathField {
     }
 
     static List<Span> read(BytesReader in) {
+        // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
         int count = in.count(in.remaining() / BYTES_MIN);
         List<Span> path = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -8,7 +8,8 @@ import io.murmur.leaderless.operation.message.PeerMessage.Serial;
 import io.murmur.machine.trace.Span;
 import java.util.List;
 
-/// Encodes the messages between coordinators. Each body begins with a correlation.
+/// Encodes the messages between coordinators: an operation that is forwarded to another node, and its result. Each
+/// body begins with the correlation, a number that matches the result to its request.
 final class PeerBodies {
 
     private PeerBodies() {}
@@ -28,6 +29,7 @@ final class PeerBodies {
         long correlation = in.i64();
         Serial serial = new Serial(in.i64(), Fields.readAmount(in));
         long timeoutMillis = Fields.readAmount(in);
+        // An optional tag before the operation asks for a latency breakdown.
         boolean isDetailed = in.peek() == OperationField.DETAILED;
         return new Forward(
                 correlation, serial, OperationField.read(isDetailed ? in.skip(1) : in), timeoutMillis, isDetailed);
@@ -47,6 +49,7 @@ final class PeerBodies {
             return new Forwarded(correlation, OutcomeField.read(in));
         }
         List<Span> path = PathField.read(in.skip(1));
+        // The last argument is the end time of the spans, which is not sent.
         return new Forwarded(correlation, OutcomeField.read(in), path, true, 0);
     }
 }

@@ -20,7 +20,8 @@ import io.murmur.leaderless.version.VersionVector;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes the replies of replicas. Each body begins with the correlation of the request.
+/// Encodes the replies of leaderless replicas. Each body begins with the correlation, a number that matches the reply
+/// to its request.
 final class ReplyBodies {
 
     private static final int ROW_BYTES_MIN = 10;
@@ -39,6 +40,8 @@ final class ReplyBodies {
 
     static void writeStored(Stored stored, BytesWriter out) {
         out.i64(stored.correlation());
+        // The replica's state of the key, if it has siblings that the request did not cover. Its context is always
+        // written, and the whole object only if it has more than a context.
         StoredObject beyond = stored.beyond();
         beyond.context().writeTo(out);
         if (!isContext(beyond)) {
@@ -106,6 +109,7 @@ final class ReplyBodies {
 
     static RowsListed readRowsListed(BytesReader in) {
         long correlation = in.i64();
+        // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
         int count = in.count(in.remaining() / ROW_BYTES_MIN);
         List<ListedRow> rows = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -21,7 +21,8 @@ import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 
-/// Encodes the requests to replicas. Each body begins with the routing.
+/// Encodes the requests to leaderless replicas. Each body begins with the routing: the correlation that matches the
+/// reply to the request, the partition, and the epoch.
 final class RequestBodies {
 
     private RequestBodies() {}
@@ -78,6 +79,7 @@ final class RequestBodies {
         return new FillVoid(routing, actor, from, readEnd(from, in));
     }
 
+    /// Writes a range of a writer's void counters, which are counters for which no event exists.
     private static void writeRange(ActorId actor, long from, long to, BytesWriter out) {
         actor.writeTo(out);
         out.varint(from).varint(to);

@@ -25,7 +25,8 @@ import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes the messages of anti-entropy, with which replicas compare their data and fetch missing writes.
+/// Encodes the messages of anti-entropy, with which replicas compare their data and fetch missing writes. Each body
+/// begins with the correlation, a number that matches a reply to its request.
 final class SyncBodies {
 
     private static final int SCOPE_SHARED = 1;
@@ -89,6 +90,7 @@ final class SyncBodies {
     }
 
     private static List<Integer> readPartitions(BytesReader in) {
+        // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
         int count = in.count(in.remaining());
         List<Integer> partitions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
