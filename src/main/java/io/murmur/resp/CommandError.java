@@ -17,6 +17,7 @@ public final class CommandError extends RuntimeException {
 
     /// Creates an error whose reply begins with `code`, such as `BUSYKEY`.
     public CommandError(String code, String message) {
+        // No suppression and no stack trace: this error is a normal reply, and must be cheap to create.
         super(message, null, false, false);
         this.code = code;
     }

@@ -90,6 +90,7 @@ public record CommandFacts(
         } else if (!flags.contains("fast")) {
             found.add("slow");
         }
+        // This drops the flags that are not categories, and puts the rest into the order of Redis.
         return CATEGORIES.stream().filter(found::contains).toList();
     }
 
@@ -121,6 +122,7 @@ public record CommandFacts(
     ///
     /// @param index the index of the key in the list that [KeyPositions#in] returns
     public KeyPositions.Use useOfKey(int index, Request request) {
+        // SET with the option GET also reads the old value. Its options begin at position 3.
         if (name.equals("SET") && IntStream.range(3, request.size()).anyMatch(at -> request.is(at, "GET"))) {
             return KeyPositions.Use.BOTH;
         }
@@ -130,6 +132,7 @@ public record CommandFacts(
     private static boolean onlyGetsFields(Request bitfield) {
         int at = 2;
         while (at < bitfield.size() && (bitfield.is(at, "GET") || bitfield.is(at, "OVERFLOW"))) {
+            // GET has two arguments, and OVERFLOW has one.
             at += bitfield.is(at, "GET") ? 3 : 2;
         }
         return at == bitfield.size();

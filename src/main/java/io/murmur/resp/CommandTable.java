@@ -24,6 +24,7 @@ public final class CommandTable {
     private final List<CommandFacts> all;
     private final NameTable<CommandFacts> byName;
 
+    /// The names of the commands that have subcommands, such as `CLIENT`.
     private final Set<String> containers = new TreeSet<>();
 
     private CommandTable(List<CommandFacts> all) {
@@ -65,6 +66,7 @@ public final class CommandTable {
             throw new IllegalArgumentException(
                     "a row must have " + COLUMNS + " columns, separated by \"" + SEPARATOR + "\": " + row);
         }
+        // The columns are: name, arity, flags, keys, group, state, summary, differences from Redis.
         List<String> flags = new ArrayList<>(words(cells.get(2)));
         List<String> named = flags.stream().filter(word -> word.startsWith("@")).toList();
         flags.removeAll(named);
@@ -88,8 +90,13 @@ public final class CommandTable {
         return cell.isEmpty() ? List.of() : Arrays.asList(cell.split(" ", -1));
     }
 
-    /// Parses the column that describes the keys. It has the key positions, followed by the use of each key unless
-    /// the uses follow from the flags.
+    /// Parses the column that describes the keys. It has three parts, in this order:
+    ///
+    /// 1. The first position, last position and step of the keys at fixed positions, such as `1 -1 1`.
+    /// 2. How to find further keys, and from which position, such as `counted 2`.
+    /// 3. The use of each key, such as `write read`, unless the uses follow from the flags.
+    ///
+    /// One of the first two parts may be missing.
     private static KeyPositions positions(List<String> words, List<String> flags) {
         int fixed = isNumber(words, 0) ? 3 : 0;
         boolean hasFurther = isNumber(words, fixed + 1);

@@ -36,6 +36,7 @@ public final class GlobPattern {
         int starAt = -1;
         int starTextAt = 0;
         while (textAt < text.length) {
+            // A character class costs as many steps as it is long.
             steps += at < pattern.length && pattern[at] == '[' ? classEnd(at) - at : 1;
             if (steps >= STEPS_PER_REPORT) {
                 work.accept(steps);
@@ -48,12 +49,14 @@ public final class GlobPattern {
                 at = tokenEnd(at);
                 textAt++;
             } else if (starAt >= 0) {
+                // Backtrack: let the last star match one more character, and retry the pattern after it.
                 at = starAt + 1;
                 textAt = ++starTextAt;
             } else {
                 return false;
             }
         }
+        // The text is used up. Trailing stars match the empty text.
         while (at < pattern.length && pattern[at] == '*') {
             at++;
             steps++;
@@ -77,6 +80,7 @@ public final class GlobPattern {
         return switch (pattern[at]) {
             case '?' -> true;
             case '[' -> matchesClass(at, letter);
+            // A backslash at the end of the pattern matches itself.
             case '\\' -> pattern[at + 1 < pattern.length ? at + 1 : at] == letter;
             default -> pattern[at] == letter;
         };

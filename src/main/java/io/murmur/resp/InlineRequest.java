@@ -45,6 +45,7 @@ final class InlineRequest {
         }
     }
 
+    /// Reads one argument. Returns false if its quotes are invalid.
     private boolean readWord() {
         word.reset();
         while (at < end && !isBlank(line[at])) {
@@ -58,6 +59,7 @@ final class InlineRequest {
         return true;
     }
 
+    /// Reads up to and including the closing quote. Returns false if there is none.
     private boolean readQuoted(byte quote) {
         while (at < end) {
             byte letter = line[at++];
@@ -76,6 +78,7 @@ final class InlineRequest {
     private void readEscaped(byte quote) {
         byte letter = line[at++];
         if (quote == '\'') {
+            // Within single quotes, only \' is an escape. Any other backslash is kept.
             if (letter != '\'') {
                 word.u8('\\');
             }

@@ -58,6 +58,8 @@ public record KeyPositions(int first, int last, int step, Further further, int f
     public KeyPositions {
         uses = List.copyOf(uses);
 
+        // `first` and `step` are both 0 or both positive. A `last` that counts from the start must not precede
+        // `first`.
         if (first < 0 || (first == 0) != (step == 0) || (first > 0 && last >= 0 && last < first)) {
             throw new IllegalArgumentException("invalid key positions: " + first + " " + last + " " + step);
         }
@@ -123,6 +125,7 @@ public record KeyPositions(int first, int last, int step, Further further, int f
             if (request.is(at, "STORE") || request.is(at, "STOREDIST")) {
                 positions.add(++at);
             } else if (request.is(at, "BY") || request.is(at, "GET")) {
+                // Skip the pattern of this option, because it could be the word STORE.
                 at++;
             }
         }

@@ -19,6 +19,7 @@ public final class NameTable<T> {
 
     /// Creates an empty table that can hold `capacity` names.
     public NameTable(int capacity) {
+        // A power of two, so that `& mask` replaces a modulo, and more than twice the capacity.
         int slots = Integer.highestOneBit(Math.max(4, capacity)) * 4;
         this.names = new byte[slots][];
         this.values = new Object[slots];
@@ -49,6 +50,8 @@ public final class NameTable<T> {
         return get(name.getBytes(StandardCharsets.UTF_8));
     }
 
+    /// Returns the slot that holds `name`, or else the free slot where it belongs. Collisions are resolved by
+    /// linear probing.
     private int find(byte[] name) {
         int at = hash(name) & mask;
         while (values[at] != null && !equal(names[at], name)) {
@@ -87,6 +90,7 @@ public final class NameTable<T> {
         for (byte letter : name) {
             hash = hash * 31 + upper(letter);
         }
+        // Mix the high bits into the low bits, which select the slot.
         return hash ^ (hash >>> 15);
     }
 

@@ -24,6 +24,7 @@ public final class Reals {
         if (Double.isNaN(real)) {
             throw new CommandError(errorMessage);
         }
+        // Adding 0.0 turns -0.0 into 0.0.
         return real + 0.0;
     }
 
@@ -34,6 +35,7 @@ public final class Reals {
             return Double.NaN;
         }
         try {
+            // BigDecimal also rejects forms that only Java accepts, such as "1d" and hexadecimal numbers.
             boolean isZero = new BigDecimal(number).signum() == 0;
             double real = Double.parseDouble(number);
             return Double.isInfinite(real) || (real == 0 && !isZero) ? Double.NaN : real;

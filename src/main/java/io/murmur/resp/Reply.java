@@ -31,7 +31,10 @@ public sealed interface Reply {
             }
             BigDecimal shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();
             String digits = shortest.unscaledValue().abs().toString();
+            // The exponent in scientific notation: 3 for 1234.5, and -2 for 0.05.
             int exponent = digits.length() - shortest.scale() - 1;
+            // As in Redis, use scientific notation only if the plain form would need too many zeros. A scale of at
+            // most 0 means a whole number.
             boolean isPlain = shortest.scale() <= 0
                     ? exponent < digits.length() + TRAILING_ZEROS_MAX
                     : shortest.scale() < TRAILING_ZEROS_MAX || Math.abs(exponent) < LEADING_ZEROS_MAX;

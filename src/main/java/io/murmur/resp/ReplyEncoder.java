@@ -73,6 +73,8 @@ public final class ReplyEncoder {
         }
     }
 
+    /// An array, set or map that is ready to be written: its type marker, the count for its header, and its
+    /// elements.
     private record Elements(char marker, int count, List<Reply> replies) {
         void write(RespVersion protocol, ByteSink sink, int depthLeft) {
             header(marker, count, sink);
@@ -135,6 +137,7 @@ public final class ReplyEncoder {
     }
 
     private static void digits(long number, ByteSink sink) {
+        // This number cannot be negated.
         if (number == Long.MIN_VALUE) {
             put(ascii(Long.toString(number)), sink);
             return;
@@ -144,6 +147,7 @@ public final class ReplyEncoder {
             sink.put('-');
             rest = -rest;
         }
+        // Write the digits from the left, without allocating a string.
         long divisor = 1;
         while (rest / divisor >= 10) {
             divisor *= 10;

@@ -102,6 +102,7 @@ public final class ReplyFormat {
         if (depth == DEPTH_MAX) {
             throw new MalformedBytes("a reply is nested too deeply");
         }
+        // Each element takes at least one byte, so a corrupt count cannot cause a huge allocation.
         int count = in.count(in.remaining());
         List<Reply> elements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -22,12 +22,14 @@ public final class ReplyText {
 
     public static String decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
+        // Fast path: Java replaces invalid bytes with U+FFFD, so a text without it was valid.
         if (text.indexOf(REPLACEMENT) < 0) {
             return text;
         }
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(bytes.length);
+        // The decoder stops at each invalid byte. Escape that byte, and continue.
         while (decoder.decode(in, out, true).isError()) {
             out.put((char) (ESCAPE + Byte.toUnsignedInt(in.get())));
         }

@@ -49,6 +49,7 @@ public final class Request {
 
     /// Returns the arguments from `index` on as a separate request, which shares their bytes with this request.
     public Request from(int index) {
+        // The total length is not reduced, so the weight of the result is an overestimate.
         return new Request(Arrays.copyOfRange(arguments, index, arguments.length), bytes);
     }
 
@@ -96,6 +97,7 @@ public final class Request {
             String digits = text(index);
             try {
                 long number = Long.parseLong(digits);
+                // Formatting the number again rejects "+1", "01" and "-0".
                 if (digits.equals(Long.toString(number))) {
                     return number;
                 }

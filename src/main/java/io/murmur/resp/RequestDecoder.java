@@ -35,6 +35,9 @@ public final class RequestDecoder {
 
     private static final byte[] NO_BYTES = new byte[0];
 
+    /// What the decoder reads next. For `*1\r\n$4\r\nPING\r\n`, `COUNT` reads `1`, `LENGTH` reads `$4`, `BYTES`
+    /// reads `PING`, and `BYTES_END` reads the line end. `LINE` reads an inline command. `ANNOUNCED` waits for the
+    /// caller's decision about a large argument, and `BROKEN` follows a protocol error.
     private enum State {
         BETWEEN_REQUESTS,
         LINE,
@@ -87,6 +90,8 @@ public final class RequestDecoder {
     /// Returns the number of bytes that the decoder holds for an incomplete request.
     public long heldBytes() {
         return lineLength
+                // `requestBytes` already includes the bytes of the current argument that have arrived, so only the
+                // unfilled part of its buffer is added.
                 + (skipping ? 0 : Request.weightOf(requestBytes, completeArguments) + argument.length - argumentRead);
     }
 
@@ -183,6 +188,7 @@ public final class RequestDecoder {
             return protocolError("unauthenticated multibulk length");
         }
         lineLength = 0;
+        // An empty array or a null array (-1) is ignored, as in Redis.
         if (count <= 0) {
             state = State.BETWEEN_REQUESTS;
             return null;
@@ -235,6 +241,7 @@ public final class RequestDecoder {
     public void refuse(Reply.Failure failure) {
         skip(failure);
         argument = NO_BYTES;
+        // The caller may also refuse a request whose argument it has already accepted. The state then stays as it is.
         state = state == State.ANNOUNCED ? State.BYTES : state;
     }
 
