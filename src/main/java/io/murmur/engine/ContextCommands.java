@@ -44,6 +44,7 @@ final class ContextCommands {
     /// Executes `KV.GET`. The option `R` is accepted but ignored, because the read always sees the newest value.
     private static Reply get(Invocation call) {
         Request request = call.request();
+        // The accepted forms are `KV.GET key` and `KV.GET key R count [WEAK]`.
         boolean hasLevel = request.size() == 4 || (request.size() == 5 && request.is(4, "WEAK"));
         if (request.size() != 2 && !(hasLevel && request.is(2, "R") && request.number(3) > 0)) {
             throw Invocation.syntaxError();
@@ -56,6 +57,9 @@ final class ContextCommands {
                 contextOf(call));
     }
 
+    /// Executes `KV.SET key value [option...]` or `KV.DEL key [option...]`.
+    ///
+    /// @param optionsIndex the index of the first option: 3 for `KV.SET`, and 2 for `KV.DEL`
     private static Reply write(Invocation call, int optionsAt) {
         Request request = call.request();
         int contextAt = 0;
@@ -76,6 +80,8 @@ final class ContextCommands {
                 expiresAt = (request.is(i, "EX") ? Expiry.EX : Expiry.PX).valueExpiryAt(call, i + 1);
                 i++;
             } else if (!request.is(i, "FIRST") || idAt == 0) {
+                // The only other option is FIRST, which must follow ID. It marks a first attempt, and has no effect
+                // here.
                 throw Invocation.syntaxError();
             }
         }
@@ -93,6 +99,7 @@ final class ContextCommands {
         return call -> replace(call, expectedHash, expiresAt);
     }
 
+    /// Sets or deletes the key, and returns its new context. A request without a value deletes the key.
     private static Reply replace(Invocation call, @Nullable Long expectedHash, long expiresAt) {
         if (expectedHash != null && expectedHash != hashOf(call)) {
             throw new CommandError(

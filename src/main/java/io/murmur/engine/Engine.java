@@ -140,6 +140,8 @@ public final class Engine {
         for (Request command : commands) {
             keys.checkTime();
             if (Sequenced.opens(command)) {
+                // This command only carries the operation id. The remaining commands run as one operation, unless a
+                // retry finds their stored reply.
                 List<Request> rest = commands.subList(results.size() + 1, commands.size());
                 Reply reply = sequenced.run(command.at(1), keys, () -> runAll(rest, keys, first));
                 if (!(reply instanceof Reply.Array(var replies))) {
@@ -152,6 +154,7 @@ public final class Engine {
             if (safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
                 keys.checkTransaction();
             }
+            // A command such as SELECT changes the client's state for the commands after it.
             client = client.after(command, results.getLast());
             bytes += Replies.weightOf(results.getLast());
             keys.checkChangeLimit(bytes);

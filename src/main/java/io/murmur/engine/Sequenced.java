@@ -40,6 +40,7 @@ public record Sequenced(Key row, long number, long mark) {
         long mark = database;
         for (Request command : commands) {
             for (int i = 0; i < command.size(); i++) {
+                // Each hash is the seed of the next one, so the result depends on all arguments and their order.
                 mark = XxHash64.hash(command.at(i), 0, command.at(i).length, mark + i);
             }
         }

@@ -45,6 +45,7 @@ record SequencedReplies(Safeguards safeguards) {
             BytesReader stored = new BytesReader(last.content().value().bytes());
             long number = stored.varint();
             if (number == operation.number()) {
+                // The same number means a retry, unless the hash shows that the commands differ.
                 return stored.i64() == operation.mark() ? ReplyFormat.read(stored) : OTHER_COMMAND;
             } else if (number > operation.number() && safeguards.has(Safeguard.REFUSE_SUPERSEDED)) {
                 return new Reply.Failure(
@@ -52,6 +53,8 @@ record SequencedReplies(Safeguards safeguards) {
             }
         }
         Reply reply = commands.get();
+        // The reply is stored even if nothing changed. Otherwise a delayed duplicate could take effect after the
+        // client has received this reply.
         if (keys.changedBytes() > 0 || safeguards.has(Safeguard.REMEMBER_WITHOUT_EFFECT)) {
             BytesWriter out = new BytesWriter(32).varint(operation.number()).i64(operation.mark());
             ReplyFormat.write(reply, out);

@@ -72,6 +72,7 @@ public final class BitCommands {
         byte before = string.read(at, at + 1)[0];
         int mask = 0x80 >>> (offset % Byte.SIZE);
         byte after = (byte) (bit == 1 ? before | mask : before & ~mask);
+        // Clearing a bit after the end changes no byte, but must still extend the string.
         if (after != before || at >= string.length()) {
             string.write(at, new byte[] {after});
             string.save("setbit");

@@ -91,6 +91,7 @@ final class BitFieldCommand {
         BigInteger stored =
                 fits || operation.overflow() == Overflow.WRAP ? field.wrapped(wanted) : field.saturated(wanted);
         field.write(bytes, offset, stored);
+        // SET replies with the previous value, and INCRBY with the new one.
         return Reply.number((operation.action() == Action.SET ? old : stored).longValue());
     }
 

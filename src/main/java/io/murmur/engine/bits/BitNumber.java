@@ -73,6 +73,7 @@ record BitNumber(boolean isSigned, int bits) {
     /// Truncates `number` to the width of this type, as `OVERFLOW WRAP` does.
     BigInteger wrapped(BigInteger number) {
         BigInteger lowest = number.and(BigInteger.ONE.shiftLeft(bits).subtract(BigInteger.ONE));
+        // In two's complement, a set top bit means a negative number.
         return isSigned && lowest.testBit(bits - 1) ? lowest.subtract(BigInteger.ONE.shiftLeft(bits)) : lowest;
     }
 }

@@ -57,6 +57,8 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
         return (Math.min(units - 1, Math.max(0, resolve(last, bytes))) + 1) * bitsPerUnit();
     }
 
+    /// Converts a negative index to one that counts from the start. A positive index is capped, so that it cannot
+    /// overflow when it is converted to bits.
     private long resolve(long index, int bytes) {
         return index < 0 ? (long) bytes * Byte.SIZE / bitsPerUnit() + index : Math.min(index, Integer.MAX_VALUE * 8L);
     }

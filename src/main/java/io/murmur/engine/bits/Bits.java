@@ -30,6 +30,7 @@ public final class Bits {
         while (!in.isAtEnd()) {
             count += Integer.bitCount(in.u8());
         }
+        // The loops counted whole bytes. Subtract the bits of the first and last byte that lie outside the range.
         return count
                 - Integer.bitCount(bytes[firstByte] & BYTE & ~maskFrom(from))
                 - Integer.bitCount(bytes[lastByte] & BYTE & ~maskBefore(to));
@@ -44,6 +45,7 @@ public final class Bits {
             wanted &= at == from / Byte.SIZE ? maskFrom(from) : BYTE;
             wanted &= at == lastByte ? maskBefore(to) : BYTE;
             if (wanted != 0) {
+                // The byte is the lowest of the int's four bytes, so 24 of the leading zeros do not belong to it.
                 return (long) at * Byte.SIZE + Integer.numberOfLeadingZeros(wanted) - (Integer.SIZE - Byte.SIZE);
             }
         }

@@ -2,7 +2,8 @@ package io.murmur.engine.bits;
 
 import io.murmur.engine.keyspace.StoredString;
 
-/// Counts and finds bits in a stored string, one piece at a time. Ranges are in bits, as in [Bits].
+/// Counts and finds bits in a stored string without loading all of it. The string is read in pieces, which are the
+/// byte ranges that are stored. Ranges are in bits, and exclude their end.
 final class StoredBits {
 
     private StoredBits() {}

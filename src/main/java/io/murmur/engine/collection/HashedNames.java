@@ -83,6 +83,8 @@ public final class HashedNames {
         long from = elements.rankOf(start((int) (cursor >>> 1)).toByteArray());
         long next = 0;
         if (elements.size() - from > Math.max(count, cursor <= 1 ? SINGLE_PAGE_MAX : 0)) {
+            // The page ends after all elements that share the hash of the last requested one. A result of 0 ends the
+            // scan.
             next = (hashOf(elements.at(from + count - 1)) + 1) % (1L << Integer.SIZE);
         }
         long to =

@@ -74,6 +74,8 @@ public record Popping(CollectionType type, String first, String last) {
             }
         }
         if (timeoutMillis >= 0) {
+            // This only records that the command wants to wait. The command is executed again when one of the keys
+            // changes.
             call.keys().block(new Blocked(keys, timeoutMillis, call.request()));
         }
         return Replies.NULL_ARRAY;

@@ -3,6 +3,7 @@ package io.murmur.engine.collection;
 /// A range of ranks (positions in a collection), from `from` (inclusive) to `to` (exclusive).
 public record Ranks(long from, long to) {
     public Ranks {
+        // An inverted range becomes an empty one.
         to = Math.max(from, to);
     }
 

@@ -52,11 +52,14 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
         double up = Math.toDegrees(northMeters / Position.EARTH_METERS) + MARGIN_DEGREES;
         double south = Math.max(centre.latitude() - up, -Position.LATITUDE_MAX);
         double north = Math.min(centre.latitude() + up, Position.LATITUDE_MAX);
+        // A distance spans the most degrees of longitude at the latitude that is nearest to a pole.
         double across = degreesEastAt(Math.max(-south, north));
         long left = Position.cellOf(centre.longitude() - across, Position.LONGITUDE_MAX);
         long right = Position.cellOf(centre.longitude() + across, Position.LONGITUDE_MAX);
         long bottom = Position.cellOf(south, Position.LATITUDE_MAX);
         long top = Position.cellOf(north, Position.LATITUDE_MAX);
+        // The side of a search cell is a power of two, in cells of the finest grid. `x & -side` rounds down to a
+        // multiple of it.
         long side = 2 * Long.highestOneBit(Math.max(1, Math.max(right - left, top - bottom) / CELLS_ACROSS_MAX));
         long columns = 1L << Position.BITS;
         TreeSet<Long> starts = new TreeSet<>();
@@ -68,6 +71,7 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
                 starts.add(Position.hashOf(wrapped == 0 ? columns : wrapped, row));
             }
         }
+        // A search cell covers `side * side` consecutive geohashes, so its places have consecutive ranks.
         return starts.stream()
                 .map(start -> new Ranks(
                         places.countBelow(start.doubleValue(), false),
@@ -75,6 +79,8 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
                 .toList();
     }
 
+    /// Converts the distance to the eastern edge into degrees of longitude at a latitude, by inverting the
+    /// haversine formula.
     private double degreesEastAt(double latitude) {
         double sine = Math.sin(Math.min(eastMeters / Position.EARTH_METERS, Math.PI) / 2)
                 / Math.cos(Math.toRadians(latitude));

@@ -28,6 +28,7 @@ final class GeoSearch {
         ANY
     }
 
+    /// The options that give the centre or the shape of the search. The client must give one of each.
     private enum Choice {
         FROMMEMBER,
         FROMLONLAT,
@@ -133,6 +134,7 @@ final class GeoSearch {
         return parseOption(at);
     }
 
+    /// Returns whether the argument at this index is the option `choice` and is allowed. If so, records the option.
     private boolean chooses(int at, Choice choice, int arguments, Choice excluded) {
         boolean chooses = call.hasOption(at, choice.name(), arguments) && !choices.contains(excluded);
         if (chooses) {
@@ -186,6 +188,8 @@ final class GeoSearch {
     /// Finds the matching places. With `COUNT`, only that number of places is kept in memory, even if the area
     /// contains more.
     private List<Hit> find() {
+        // COUNT without ANY implies nearest first. With a sign of 0, all distances compare as equal, and the score
+        // decides.
         int sign = direction == 0 && count > 0 && !flags.contains(Flag.ANY) ? 1 : direction;
         TreeSet<Hit> best = new TreeSet<>(
                 Comparator.<Hit>comparingDouble(hit -> sign * hit.meters()).thenComparing(Hit::place, Scored.ORDER));

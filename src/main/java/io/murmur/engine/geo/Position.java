@@ -57,6 +57,8 @@ record Position(double longitude, double latitude) {
         return score == null ? null : ofScore(score);
     }
 
+    /// Decodes a geohash to the centre of its cell. The odd bits hold the longitude, and the even bits the
+    /// latitude.
     static Position ofScore(double score) {
         return new Position(
                 middleOf(Long.compress((long) score, ~EVEN_BITS), LONGITUDE_MAX),

@@ -58,6 +58,7 @@ final class ExpiringValueCommand {
         FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.SET, this::parseConditionOrExpiry);
         Hash hash = Hash.of(call.keys(), call.key(1));
         for (int i = fields.from(); (ifNoneExists || ifAllExist) && i < fields.to(); i += 2) {
+            // FXX fails on a missing field, and FNX on an existing one.
             if (hash.find(request.at(i)) == null ? ifAllExist : ifNoneExists) {
                 return Replies.ZERO;
             }
@@ -65,6 +66,7 @@ final class ExpiringValueCommand {
         boolean isPast = call.keys().hasReached(expiresAt);
         for (int i = fields.from(); i < fields.to(); i += 2) {
             if (hasExpiryOption && expiresAt == Item.NEVER) {
+                // The option is KEEPTTL.
                 hash.change(request.at(i), request.at(i + 1));
             } else {
                 hash.put(request.at(i), request.at(i + 1), isPast ? Item.NEVER : expiresAt);

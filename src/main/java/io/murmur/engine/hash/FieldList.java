@@ -89,6 +89,7 @@ record FieldList(int from, int to) {
         } else if (at + 1 >= size) {
             throw call.arityError();
         }
+        // The cap prevents an overflow in the next line. A capped count still exceeds the size of the request.
         long count = Math.min(call.atLeast(1, at + 1, syntax.countError), COUNT_MAX);
         int to = at + 2 + (int) count * syntax.argumentsPerField;
         if (to > size) {

@@ -58,6 +58,7 @@ public final class Hash {
 
     /// Returns the number of fields that have not expired.
     public long size() {
+        // The entries of the expiry index are elements of the same collection, and sort before the fields.
         return elements.size() - index.size() - index.countExpired(keys.untrackedMillis());
     }
 
@@ -184,6 +185,7 @@ public final class Hash {
         // Expired fields are mixed with live ones, so a field cannot be looked up by its rank. Scan the hash instead.
         Map<Long, @Nullable Named> drawn = new TreeMap<>();
         List<Long> ranks = RandomElements.pick(size, count, keys.random(), rank -> {
+            // Charges the fixed overhead of one element, so that a huge count reaches the memory limit.
             keys.gather(0);
             drawn.put(rank, null);
             return rank;

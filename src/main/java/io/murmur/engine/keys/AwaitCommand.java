@@ -40,6 +40,7 @@ public final class AwaitCommand {
     }
 
     private static long digestOf(@Nullable Item item) {
+        // For a collection, these bytes are its head row, so the elements in other rows need not be read.
         byte[] head = item == null ? null : item.content().value().bytes();
         return head == null ? 0 : XxHash64.hash(head, 0, head.length, 0);
     }

@@ -102,6 +102,7 @@ final class ExpiryCommands {
             return NO_EXPIRY;
         }
         long millis = item.expiresAt() - (fromNow ? call.keys().wallMillis() : 0);
+        // Round to the nearest unit.
         return Reply.number((millis + unitMillis / 2) / unitMillis);
     }
 }

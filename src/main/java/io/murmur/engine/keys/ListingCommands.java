@@ -79,6 +79,7 @@ public final class ListingCommands {
         requireAllKeysLocal(call, ANY);
         List<Key> found = new ArrayList<>();
         BiPredicate<Key, Item> untilFound = (key, item) -> !(call.keys().hasListed(key, item) && found.add(key));
+        // Start at a random hash. If no key follows it, wrap around to the beginning.
         walk(call, call.keys().random().nextLong(), COUNT_DEFAULT, untilFound);
         if (found.isEmpty()) {
             walk(call, 0, COUNT_DEFAULT, untilFound);
@@ -110,6 +111,7 @@ public final class ListingCommands {
         long deleted = 0;
         long next = 0;
         for (var row : page.entrySet()) {
+            // A null item stands for a row that this workspace has already deleted.
             Item item = row.getValue();
             if (item != null && !keys.environment().isReserved(row.getKey())) {
                 keys.discard(row.getKey(), item);

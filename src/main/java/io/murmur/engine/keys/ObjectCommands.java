@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 /// Murmur stores all collections in the same format. `OBJECT ENCODING` therefore reports the encoding that Redis 7.2
 /// would choose if it loaded the key.
 final class ObjectCommands {
+    // The thresholds at which Redis switches encodings with its default configuration.
     private static final int EMBEDDED_BYTES_MAX = 44;
     private static final int PACKED_BYTES_MAX = 64;
     private static final int PACKED_ELEMENTS_MAX = 512;
@@ -65,6 +66,7 @@ final class ObjectCommands {
             case SORTED_SET ->
                 isSmall(
                                 elements,
+                                // Each member of a sorted set is stored as two elements.
                                 2 * PACKED_MEMBERS_MAX,
                                 one -> Ranking.scored(one).member().length() <= PACKED_BYTES_MAX)
                         ? "listpack"

@@ -85,6 +85,7 @@ final class PayloadCommands {
                 call.request().at(3), new DumpLimits(bytesMax, bytesMax / Workspace.OVERHEAD_BYTES));
         Runnable store = prepare(call, content);
         if (Math.min(expiresAt, HashPayload.lastExpiryOf(content)) <= keys.wallMillis()) {
+            // The restored key would already have expired, so only the old value is removed.
             call.delete(key);
         } else {
             keys.delete(key);

@@ -74,6 +74,7 @@ final class SortCommand {
         if (pattern.namesKeys()) {
             requireAllKeys("BY");
         } else {
+            // A pattern without `*`, such as `BY nosort`, turns sorting off.
             sorts = false;
         }
     }

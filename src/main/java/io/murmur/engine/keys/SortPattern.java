@@ -25,6 +25,7 @@ record SortPattern(String text, int starAt, int keyEnd) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         int starAt = text.indexOf('*');
         int arrowAt = text.indexOf(ARROW, starAt);
+        // An arrow that no field name follows is part of the key name.
         return new SortPattern(
                 text, starAt, arrowAt < 0 || arrowAt + ARROW.length() == text.length() ? text.length() : arrowAt);
     }

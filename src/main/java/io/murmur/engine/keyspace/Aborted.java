@@ -10,6 +10,7 @@ public final class Aborted extends RuntimeException {
     private final String code;
 
     public Aborted(String code, String message) {
+        // This is an expected outcome, so the exception needs no stack trace.
         super(message, null, false, false);
         this.code = code;
     }

@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The mutable list of the children of an inner [Page].
+/// The mutable list of the children of an inner [Page]. Each child is encoded as its lower bound, its element count
+/// and its page number.
 ///
 /// Most commands only pass through a page to one of its children. A child is therefore decoded only when it is
 /// needed. When the page is written, the bytes of the other children are copied unchanged.
+///
+/// The counts in a stored row can be out of date. [Corrections] are the missing count changes, which an ancestor page
+/// stores.
 final class Children {
 
     private static final int[] NO_STARTS = {};
@@ -45,6 +49,7 @@ final class Children {
         decoded = new Child[count];
         for (int at = 0; at < count; at++) {
             starts[at] = in.position();
+            // Skip the lower bound, read the element count, and then skip the page number.
             storedCounts[at] = in.skip(in.count(in.remaining())).varint();
             in.varint();
         }
@@ -106,6 +111,7 @@ final class Children {
         if (child == null) {
             BytesReader in = readerAt(at);
             byte[] from = in.bytes();
+            // Skip the count in the row. `storedCounts` has the corrected one.
             in.varint();
             child = new Child(from, storedCounts[at], in.varint());
             child.corrections = pending.ofChild(at).plus(received.ofChild(at));
@@ -180,6 +186,7 @@ final class Children {
                 out.bytes(child.from).varint(child.count).varint(child.number);
                 at++;
             } else {
+                // Copy a run of undecoded children from the stored row in one step.
                 int from = starts[at];
                 while (at < count && decoded[at] == null) {
                     at++;

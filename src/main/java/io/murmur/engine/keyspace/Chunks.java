@@ -87,6 +87,7 @@ final class Chunks {
             return small;
         }
         Chunk large = chunkFrom(offset - offset % LARGE_BYTES);
+        // A chunk at this offset that is no longer than a small one does not reach the requested byte.
         return large.stored().length() > SMALL_BYTES ? large : small;
     }
 
@@ -107,6 +108,7 @@ final class Chunks {
             byte[] after = Arrays.copyOf(before, Math.max(before.length, within + count));
             System.arraycopy(part, done, after, within, count);
             if (!put(start, after, 0, after.length) && before.length > 0) {
+                // The chunk has only zeros after the write, so its old version must be removed.
                 elements.remove(encode(start));
             }
             done += count;

@@ -70,7 +70,8 @@ public interface CommandEnvironment {
     /// Records the [Lookups] of a completed command, transaction or script.
     default void counted(int hits, int misses, int expired) {}
 
-    /// Returns whether the partition's time may move back to the time of the clocks, after the clocks were ahead.
+    /// Returns whether the partition may set its time back. The time normally only moves forward, so it stays too
+    /// high after the nodes' clocks were ahead and have been corrected.
     default boolean mayTurnTimeBack() {
         return false;
     }

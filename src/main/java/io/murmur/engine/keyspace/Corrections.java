@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// their way down, so they always see exact counts.
 ///
 /// One correction consists of a child position for each level, from the page down to the leaf, followed by the change
-/// of the count. Each of these numbers takes one byte.
+/// of the count. Each of these numbers takes one byte. For example, `[3, 7, 1]` means that leaf 7 of child 3 has
+/// gained one element.
 final class Corrections {
 
     static final Corrections NONE = new Corrections(0, new byte[0]);
@@ -81,6 +82,8 @@ final class Corrections {
         return select(children, 0);
     }
 
+    /// Returns the corrections whose first position satisfies `children`, without their first `skippedLevels`
+    /// positions.
     private Corrections select(IntPredicate children, int skippedLevels) {
         int kept = width - skippedLevels;
         int count = 0;

@@ -26,6 +26,7 @@ public final class Element {
     }
 
     static int bytesOf(int nameLength, int valueLength) {
+        // Each of the two length prefixes usually takes one byte.
         return nameLength + valueLength + 2;
     }
 }

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 public final class Elements {
     private static final byte[] NOTHING = {};
 
-    // The cost of each operation in steps, based on what the same work costs in Redis. See Workspace#spend.
+    // The cost of each operation in steps, based on what the same work costs in Redis. A step is the unit of work in
+    // which Workspace#spendSteps counts: about one Lua instruction.
     private static final int VISIT_STEPS = 10;
     private static final int VISITED_BYTES_PER_STEP = 128;
     private static final int LOOKUP_STEPS = 20;
     private static final int CHANGE_STEPS = 30;
 
+    /// A page that is no longer part of the tree. Its row is freed in [#save].
     private record Freed(long number, boolean withChildren) {}
 
     private final Workspace keys;
@@ -176,7 +178,11 @@ public final class Elements {
         return from >= to || visit(root, 0, from, to, isBackward, visitor);
     }
 
+    /// Visits the part of a range that lies in the subtree of `page`.
+    ///
+    /// @param first the rank of the first element of the subtree
     private boolean visit(Page page, long first, long from, long to, boolean isBackward, Visitor visitor) {
+        // The rank at which the next child or element begins or, when going backward, ends.
         long edge = isBackward ? first + page.count() : first;
         int parts = page.elements.size() + page.children.size();
         boolean continues = true;
@@ -214,6 +220,7 @@ public final class Elements {
             bytes += bytesBelow(read(child), samples / sampled);
             count += child.count;
         }
+        // Extrapolate from the sampled elements to all elements of the subtree.
         return bytes * page.count() / count;
     }
 
@@ -235,6 +242,7 @@ public final class Elements {
         return page;
     }
 
+    /// Loads the page of a child, and marks it as changed so that it is written in [#save].
     private Page change(Page.Child child) {
         return change(child, read(child));
     }
@@ -260,6 +268,8 @@ public final class Elements {
         if (!page.isLeaf()) {
             int at = page.childOf(element.name());
             Page below = read(page.children.get(at));
+            // A leaf with one oversized element is not rewritten for a new name. The new element gets a leaf of its
+            // own: before that leaf if the search result is -1, and otherwise after it.
             int place = below.hasLongElement() ? below.indexOf(element.name()) : 0;
             if (place < 0) {
                 page.addLeafBeside(at, below, element, place == -1);
@@ -345,6 +355,7 @@ public final class Elements {
             return;
         }
         long end = page.count();
+        // Go from right to left, so that a removal does not shift the children that are still to be visited.
         for (int at = page.children.size() - 1; at >= 0 && end > from; at--) {
             long start = end - page.children.countAt(at);
             if (from <= start && end <= to) {
@@ -401,6 +412,8 @@ public final class Elements {
         return hasChanged;
     }
 
+    /// Merges a child into its left neighbour if one of the two has changed and is sparse, and both fit into one
+    /// page.
     private void joinIfSparse(Page parent, int at) {
         if (!parent.children.isChanged(at - 1) && !parent.children.isChanged(at)) {
             return;
@@ -426,6 +439,8 @@ public final class Elements {
         }
     }
 
+    /// Accounts for a change and rebalances the root: the tree gains a level if the root is overfull, and loses one
+    /// if the root has a single child.
     private void finishChange() {
         keys.spend(CHANGE_STEPS);
         keys.checkChangeLimit(unsavedBytes);
@@ -450,6 +465,7 @@ public final class Elements {
     /// @param events the keyspace events to publish
     public void save(String... events) {
         for (Freed page : freed) {
+            // A page with number 0 was never written, so it has no row to free.
             if (page.number() != 0) {
                 pages.free(page.number(), page.withChildren());
             }
@@ -457,6 +473,8 @@ public final class Elements {
         freed.clear();
         unsavedBytes = 0;
         boolean keepsKey = size() > 0 || type == CollectionType.STREAM || type == CollectionType.STRING;
+        // A collection that has become empty is written too. The deletion below then sees the empty root, and does
+        // not free the old pages again.
         if (keepsKey || exists) {
             pages.writeBelow(root);
             Item item =

@@ -47,6 +47,7 @@ public enum Expiry {
     public long timeAt(Invocation call, int index) {
         long number = call.request().number(index);
         long from = isFromNow ? call.keys().wallMillis() : 0;
+        // Reject a number for which the multiplication or the addition would overflow.
         if (number > Long.MAX_VALUE / millis
                 || number < Long.MIN_VALUE / millis
                 || number * millis > Long.MAX_VALUE - from) {

@@ -63,6 +63,7 @@ public final class ExpiryIndex {
     /// Stores the changes of the hash; see [Elements#save].
     public void save(String... events) {
         long size = size();
+        // If the index entries make up half of the elements, every field expires, and the key ends with the last one.
         elements.setFieldExpiry(
                 size == 0
                         ? FieldExpiry.NONE
@@ -101,6 +102,7 @@ public final class ExpiryIndex {
             bytes += entry.length + Objects.requireNonNull(elements.get(name)).length;
             elements.remove(name);
         } while (removed < entries.size() && bytes + elements.unsavedBytes() < bytesMax);
+        // The loop has removed the fields. Their index entries are the first elements of the tree.
         elements.remove(0, removed);
         bytes += Math.max(0, elements.unsavedBytes());
         save("hexpired");

@@ -53,6 +53,7 @@ public final class FlushPermit {
         if (!(reply instanceof Reply.Failure(var code, var message)) || !code.equals(CODE)) {
             return 0;
         }
+        // The mask appears only as text in the message, so try each mask that a flush can have.
         return IntStream.concat(
                         IntStream.of(Key.ALL_DATABASES),
                         IntStream.range(0, Key.DATABASES).map(database -> 1 << database))

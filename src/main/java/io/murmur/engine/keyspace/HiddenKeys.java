@@ -7,6 +7,8 @@ import io.murmur.machine.Key;
 /// Builds the keys of the internal rows that a partition stores in addition to client keys. These rows are in
 /// databases that clients cannot select. They are replicated, compared and expired like all other rows.
 public final class HiddenKeys {
+    // The numbers of the hidden databases. They follow those of the client databases, and are part of the stored
+    // keys.
     private static final int ANSWERS = Key.DATABASES;
     private static final int SCRIPTS = ANSWERS + 1;
     private static final int PAGES = ANSWERS + 2;
@@ -68,8 +70,9 @@ public final class HiddenKeys {
         return Key.ofOwned(fence.name());
     }
 
-    /// Returns the row of a cross-group transaction in which this group participates. Slots are reused, so that a
-    /// scan of these rows does not have to skip many deleted rows.
+    /// Returns the row of a cross-group transaction in which this group participates. `slot` is the number of the
+    /// row, and is unrelated to hash slots. These numbers are reused, so that a scan does not have to skip many
+    /// deleted rows.
     public static Key transaction(int slot) {
         return numbered(TRANSACTIONS, slot);
     }
@@ -79,7 +82,8 @@ public final class HiddenKeys {
         return key.database() == TRANSACTIONS ? new BytesReader(key.name()).count(Integer.MAX_VALUE) : -1;
     }
 
-    /// Returns the row that stores the number up to which this group rejects the transactions of a process.
+    /// Returns the row that stores the number up to which this group rejects the transactions of one coordinator
+    /// process.
     public static Key refusedTransactions(byte[] process) {
         return Key.in(REFUSED_TRANSACTIONS, process);
     }

@@ -48,6 +48,7 @@ public record Invocation(Request request, Workspace keys, Client client, int val
                         "the namespace of a key is being added or changed; nothing was done, try again in a moment");
             }
             String reason = "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES) + "' " + whyNotHeld(key);
+            // The error below fails only this command. An enclosing transaction must be aborted as a whole.
             keys.refuseTransaction(new Aborted("CROSSSLOT", reason + "; nothing was done"));
             throw new CommandError("CROSSSLOT", reason);
         }

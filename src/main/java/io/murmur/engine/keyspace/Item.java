@@ -15,6 +15,7 @@ public record Item(Content content, long expiresAt, FieldExpiry fields) {
 
     private static final int OVERHEAD_BYTES = 32;
 
+    // The type tags with which an encoded item begins.
     private static final int TEXT = 1;
     private static final int EXPIRING_TEXT = 2;
     private static final int HEAD = 3;

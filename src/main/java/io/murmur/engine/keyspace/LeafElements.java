@@ -37,6 +37,7 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
     /// Reads the elements. `in` must be a reader of `row` that is positioned at the first element.
     void readFrom(BytesReader in, byte[] row, int count) {
         this.row = row;
+        // The spare entry lets a command add one element without another resize.
         resize(count + 1);
         size = count;
         for (int at = 0; at < count; at++) {
@@ -154,6 +155,7 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
                 out.bytes(element.name()).shared(element.value());
                 at++;
             } else {
+                // Copy a run of undecoded elements in one step, as long as they are adjacent in the stored row.
                 int from = starts[at];
                 do {
                     at++;

@@ -32,6 +32,7 @@ public final class Lookups {
     public void begin(Request command) {
         isCounting = environment.countsLookups(command);
         if (!isCounting && command.size() == 2 && command.is(0, "ECHO") && command.is(1, "KV.UNCOUNTED")) {
+            // This is the marker at the end of an internal transaction. Forget the lookups of that transaction.
             hits = 0;
             misses = 0;
         }

@@ -24,6 +24,8 @@ public sealed interface Notice {
     /// @param kind the letter of the event's class
     record KeyEvent(char kind, String event, Key key) implements Notice {}
 
+    /// Encodes a list of notices. Each begins with one byte: 0 for a message, 1 for a sharded message, or the
+    /// letter of a keyspace event's class.
     static void write(List<Notice> notices, BytesWriter out) {
         out.varint(notices.size());
         for (Notice notice : notices) {

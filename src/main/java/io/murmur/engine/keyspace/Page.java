@@ -138,6 +138,7 @@ final class Page {
         int first = 0;
         int last = children.size() - 1;
         while (first < last) {
+            // Round up, so that `first = middle` always makes progress.
             int middle = (first + last + 1) >>> 1;
             if (children.beginsAfter(middle, name)) {
                 last = middle - 1;
@@ -192,6 +193,7 @@ final class Page {
     /// @param from the lower bound of the names in the next page
     void join(byte[] from, Page next) {
         if (!isLeaf()) {
+            // The bound of a first child is not kept up to date. It is needed once other children precede that child.
             next.children.get(0).from = from;
             List<Child> all = children.all();
             all.addAll(next.children.all());

@@ -54,6 +54,8 @@ public record Pages(Workspace keys, Key owner) {
             if (parent.children.isChanged(at)) {
                 Corrections added =
                         parent.height == 1 ? writeLeaf(parent.children, at) : writeInner(parent.children, at);
+                // Null means that the row of the parent must be rewritten. One child that requires this decides for
+                // all.
                 needed = needed == null || added == null ? null : needed.plus(added);
                 parent.children.get(at).isChanged = false;
             }
@@ -83,6 +85,7 @@ public record Pages(Workspace keys, Key owner) {
     private void write(Page.Child child) {
         Page page = Objects.requireNonNull(child.page);
         byte[] bytes = page.encoded(Value.EMPTY.bytes());
+        // A page whose bytes have not changed is not written again.
         if (child.number == 0 || !Arrays.equals(bytes, page.stored)) {
             child.number = child.number == 0 ? allocateNumbers(1) + 1 : child.number;
             keys.write(rowOf(child.number), Item.text(bytes));

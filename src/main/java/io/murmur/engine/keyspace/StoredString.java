@@ -128,6 +128,7 @@ public final class StoredString {
         }
         byte[] bytes = new byte[to - from];
         visit(from, to, (offset, piece) -> {
+            // Copy the part of the piece that overlaps the range. Gaps between the pieces stay 0.
             int start = Math.max(from, offset);
             int end = Math.min(to, offset + piece.length);
             if (start < end) {

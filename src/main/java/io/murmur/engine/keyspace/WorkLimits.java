@@ -3,7 +3,8 @@ package io.murmur.engine.keyspace;
 /// The resource limits of one command, script or transaction. They are configured under `murmur.commands`.
 ///
 /// @param millis the maximum execution time
-/// @param scriptSteps the maximum number of steps of all its scripts together; see [Workspace#spend]
+/// @param scriptSteps the maximum work of all its scripts together. One step is about one Lua instruction; see
+///     [Workspace#spend]
 /// @param scriptBytes the maximum memory that a script may hold
 public record WorkLimits(int millis, long scriptSteps, long scriptBytes) {
 

@@ -22,6 +22,7 @@ public final class Workspace {
     /// The size that is charged for each element in addition to its bytes.
     public static final int OVERHEAD_BYTES = 32;
 
+    // Work is counted in steps. One step is about one Lua instruction; see #spendSteps.
     private static final int STEPS_PER_CHECK = 1 << 16;
     private static final int KEY_STEPS = 10;
     private static final int GATHER_STEPS = 4;
@@ -50,6 +51,7 @@ public final class Workspace {
     private long steps;
     private long checkedSteps;
     private long validUntilMillis = Item.NEVER;
+    /// The bit mask of the databases that may be flushed; see [FlushPermit].
     private int flushable;
     private @Nullable Blocked blocked;
     private @Nullable Aborted refusal;
@@ -124,6 +126,7 @@ public final class Workspace {
         spend(KEY_STEPS);
         Item found = changes.containsKey(key) ? changes.get(key) : stored.find(key);
         if (found != null && stored.isFlushed(key) && !changes.containsKey(key)) {
+            // A flush is in progress and has not reached this key yet. Clients must already see the key as deleted.
             discard(key, found);
             found = null;
         }
@@ -136,8 +139,10 @@ public final class Workspace {
             return found.dueAt() <= wallMillis ? removeExpiredFields(key, found) : found;
         }
         discard(key, found);
+        // The events depend on what came first: the expiry of the key itself, or that of the last field of a hash.
         if (found.expiresAt() <= found.fields().last()) {
             lookups.expired(key);
+            // If this is the expired marker of a garbage page, free that page. For other keys the call does nothing.
             new Pages(this, key).collect();
             emitEvent(Notice.EXPIRED, "expired", key);
         } else {
@@ -214,6 +219,7 @@ public final class Workspace {
 
     /// Replaces the item of a key. If the new item has already expired, the next lookup deletes it.
     public void put(Key key, Item item) {
+        // Reading the old item may cost a disk access. It is needed only to free its pages or to publish an event.
         boolean mustLook = stored.mayHavePages(key)
                 || changes.containsKey(key)
                 || environment.wantsEvents(Notice.EXPIRED)
@@ -233,6 +239,7 @@ public final class Workspace {
     public void move(Key from, Key to) {
         Item item = Objects.requireNonNull(find(from));
         if (new Pages(this, from).isInSameGroupAs(new Pages(this, to))) {
+            // Remove only the row of the key. Its pages are not freed, because the new key takes them over.
             write(from, null);
             delete(to);
             put(to, item);
@@ -291,6 +298,7 @@ public final class Workspace {
     public void write(Key key, @Nullable Item item) {
         int count = changes.size();
         Item before = changes.put(key, item);
+        // The key is counted only for the first change of a row.
         changedBytes += (changes.size() == count ? 0 : 1 + key.length())
                 + (item == null ? 0 : item.weight())
                 - (before == null ? 0 : before.weight());

@@ -111,6 +111,7 @@ public final class ListCommands {
             }
             return Replies.NULL;
         }
+        // If both keys are the same, share one view. Only one view of a key may be modified at a time.
         Elements target = source.key().equals(call.key(2)) ? source : list(call, 2);
         long rank = fromLeft ? 0 : source.size() - 1;
         byte[] value = source.at(rank).value();
@@ -160,6 +161,7 @@ public final class ListCommands {
         long last = call.request().number(3);
         Elements list = list(call, 1);
         Ranks kept = Ranks.between(first, last, list.size());
+        // Remove the tail first, so that the ranks of the head stay valid.
         list.remove(kept.to(), list.size());
         list.remove(0, kept.from());
         list.save("ltrim");

@@ -34,6 +34,7 @@ final class ListSearch {
         Ranks ranks = Ranks.atEnd(!isBackward, scanLimit == 0 ? list.size() : scanLimit, list.size());
         list.visit(ranks.from(), ranks.to(), isBackward, (rank, element) -> {
             if (Arrays.equals(element.value(), call.request().at(index))) {
+                // Charge the fixed overhead of one result against the memory limit.
                 call.keys().gather(0);
                 found.add(rank);
             }
@@ -61,6 +62,7 @@ final class ListSearch {
         long count = call.request().number(2);
         Elements list = ListCommands.list(call, 1);
         List<Long> found = find(call, list, 3, count < 0, 0, Math.abs(count));
+        // Remove from the highest rank down, so that the remaining ranks stay valid.
         for (long rank : count < 0 ? found : found.reversed()) {
             list.remove(rank, rank + 1);
         }
@@ -88,6 +90,7 @@ final class ListSearch {
                 throw Invocation.syntaxError();
             }
         }
+        // RANK n skips the first n - 1 matches. A count of -1 means that COUNT was not given, and asks for one match.
         long skipped = Math.abs(rank) - 1;
         List<Reply> found = find(
                         call,

@@ -54,6 +54,7 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
     @Override
     public void addTo(NameTable<Command> commands, Engine engine) {
         FenceCommands fences = new FenceCommands(table, engine, safeguards);
+        // In the same order as NAMES.
         List<Command> all =
                 List.of(this::lock, LockCommands::renew, LockCommands::unlock, fences::fence, FenceCommands::unfence);
         for (int i = 0; i < NAMES.size(); i++) {

@@ -69,6 +69,8 @@ enum SetAlgebra {
             call.gather(key);
             sets.add(Members.of(call.keys(), key).elements());
         }
+        // An intersection scans its smallest set, and a difference its first set. Each member is then looked up in
+        // the other sets. A union scans all sets.
         if (this == SINTER) {
             sets.sort(Comparator.comparingLong(Elements::size));
         }
@@ -76,6 +78,7 @@ enum SetAlgebra {
         List<Elements> probed = sets.subList(scannedCount, sets.size());
         TreeSet<Element> found = new TreeSet<>(Comparator.comparing(Element::name, Arrays::compareUnsigned));
         Elements.Visitor keep = (_, element) -> {
+            // For an intersection the member must be in all other sets, and for a difference in none.
             if (probed.stream().allMatch(other -> (other.get(element.name()) != null) == (this == SINTER))
                     && found.add(element)) {
                 call.keys().gather(element.name().length);

@@ -63,6 +63,7 @@ public final class SetCommands {
         Members target = Members.of(call.keys(), call.key(2));
         byte[] member = call.request().at(3);
         boolean wasMember = source.remove(member);
+        // If source and target are the same key, nothing is saved, so the removal above has no effect.
         if (wasMember && !call.key(1).equals(call.key(2))) {
             source.elements().save("srem");
             if (target.add(member)) {

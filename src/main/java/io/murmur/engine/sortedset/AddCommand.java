@@ -92,8 +92,12 @@ public final class AddCommand {
         return has(Option.INCR) ? last : Reply.number(has(Option.CH) ? changed : set.size() - sizeBefore);
     }
 
+    /// Returns whether the options allow this score to be written.
+    ///
+    /// @param before the current score of the member, or null if the member is new
     private boolean allows(@Nullable Double before, double score) {
         if (before == null || has(Option.NX)) {
+            // A new member is added unless XX was given. With NX, an existing member is never changed.
             return before == null && !has(Option.XX);
         }
         if (Double.isNaN(score)) {

@@ -34,12 +34,14 @@ final class Combination {
         ZDIFF
     }
 
+    /// What the command does with the resulting members.
     private enum Result {
         RETURNED,
         STORED,
         COUNTED
     }
 
+    /// One input key, which holds a sorted set or a plain set.
     private record Source(Elements elements, boolean isSorted, double weight) {
         long size() {
             return isSorted ? new Ranking(elements).size() : elements.size();
@@ -97,6 +99,7 @@ final class Combination {
             });
         }
         List<Scored> members = found.entrySet().stream()
+                // Adding 0.0 turns a negative zero into zero.
                 .map(one -> new Scored(one.getKey(), one.getValue() + 0.0))
                 .sorted(Scored.ORDER)
                 .toList();
@@ -107,10 +110,13 @@ final class Combination {
         };
     }
 
+    /// Adds a member of a scanned source to the result, unless the other sources exclude it.
     private void take(Scored one, double weight) {
         double score = numberOrZero(one.score() * weight);
         for (int i = 1; operation != Operation.ZUNION && i < sources.size(); i++) {
             Double other = sources.get(i).scoreOf(one.member());
+            // An intersection drops a member that another source lacks. A difference drops a member that another
+            // source has.
             if ((other == null) == (operation == Operation.ZINTER)) {
                 return;
             }

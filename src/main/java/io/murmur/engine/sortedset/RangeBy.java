@@ -40,6 +40,7 @@ enum RangeBy {
         boolean isOpen = bound.length > 0 && bound[0] == '(';
         byte[] number = Arrays.copyOfRange(bound, isOpen ? 1 : 0, bound.length);
         double score = number.length == 0 ? 0 : Reals.parse(number, "min or max is not a float");
+        // Members with exactly this score lie before an exclusive lower bound, and before an inclusive upper bound.
         return set -> set.countBelow(score, isOpen != isUpper);
     }
 

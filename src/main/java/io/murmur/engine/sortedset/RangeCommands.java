@@ -82,6 +82,7 @@ final class RangeCommands {
     }
 
     private Ranks limited(Ranks all) {
+        // As in Redis, a negative offset selects nothing, and a negative limit selects everything.
         long skipped = offset < 0 ? all.count() : Math.min(offset, all.count());
         long count = Math.min(all.count() - skipped, limit < 0 ? Long.MAX_VALUE : limit);
         long from = isReversed ? all.to() - skipped - count : all.from() + skipped;
@@ -91,6 +92,7 @@ final class RangeCommands {
     private void readOptions(Request request, int keyAt) {
         boolean acceptsRev = by == null;
         for (int i = keyAt + 3; i < request.size(); i++) {
+            // The key is argument 2 only for ZRANGESTORE, which does not accept WITHSCORES.
             if (keyAt == 1 && request.is(i, "WITHSCORES")) {
                 withScores = true;
             } else if (request.is(i, "LIMIT") && i + 2 < request.size()) {

@@ -85,6 +85,8 @@ public record Ranking(Elements elements) {
     /// Returns whether the members of a range are spread over most leaves of the second half. Scanning all those
     /// leaves is then cheaper than a lookup per member.
     private boolean isInMostLeaves(Ranks ranks) {
+        // The second factor estimates the members in two leaves, so the test is for more than one member per two
+        // leaves.
         return ranks.count() > 1
                 && ranks.count()
                                 * Math.max(
@@ -113,6 +115,7 @@ public record Ranking(Elements elements) {
             return 0;
         }
         double lowest = scored(elements.at(0)).score();
+        // If all members have the same score, one lookup is enough. Otherwise use a binary search by rank.
         if (countBelow(lowest, true) == size()) {
             return rankOf(lowest, member);
         }
@@ -142,6 +145,7 @@ public record Ranking(Elements elements) {
 
     /// Decodes the member and the score from an element of either half.
     public static Scored scored(Element element) {
+        // Only the elements of the second half have a value.
         if (element.value().length > 0) {
             return new Scored(
                     Value.ofOwned(HashedNames.memberOf(element)), readScore(new BytesReader(element.value())));

@@ -101,6 +101,7 @@ public final class SortedSetCommands {
         long count = size == 3 ? call.count(2) : 1;
         return CollectionReplies.pairs(
                 take(set(call).elements(), isLowest, count),
+                // RESP3 nests the pairs only if the client gave a count.
                 size == 3 && call.client().isResp3());
     }
 

@@ -8,8 +8,8 @@ import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Parses and executes one `XCLAIM` or `XAUTOCLAIM`. These commands transfer pending entries to a consumer, and drop
-/// pending entries that were deleted from the stream.
+/// Parses and executes one `XCLAIM` or `XAUTOCLAIM`. These commands transfer pending entries (delivered, but not
+/// acknowledged) to a consumer, and drop pending entries that were deleted from the stream.
 final class ClaimCommand {
     private static final int IDS_AT = 5;
     private static final int COUNT_DEFAULT = 100;
@@ -26,6 +26,7 @@ final class ClaimCommand {
 
     private long idleMillisMin;
     private long deliveredMillis;
+    /// The delivery count given with `RETRYCOUNT`, or -1.
     private long deliveries = -1;
     private boolean isForced;
     private boolean showsIdsOnly;
@@ -126,7 +127,9 @@ final class ClaimCommand {
         if (!group.stream.has(id)) {
             group.acknowledge(id);
             deleted.add(id.toReply());
+        // An entry that is not pending is claimed only with FORCE. A pending one must have been idle long enough.
         } else if (before == null ? isForced : before.idleMillis(nowMillis) >= idleMillisMin) {
+            // JUSTID does not count as a delivery.
             long counted = (before == null ? 1 : before.count()) + (showsIdsOnly ? 0 : 1);
             group.deliver(id, reader, deliveredMillis, deliveries < 0 ? counted : deliveries);
             claimed.add(showsIdsOnly ? id.toReply() : group.stream.toReply(id));

@@ -18,6 +18,7 @@ final class ConsumerGroup {
 
     /// A consumer of the group.
     ///
+    /// @param number the number that stands for the consumer in element names; see [Section]
     /// @param seenMillis the time at which the consumer last tried to read or claim
     /// @param activeMillis the time at which an entry last became pending for the consumer, or [#NEVER_ACTIVE]
     record Reader(long number, Value name, long seenMillis, long activeMillis) {}
@@ -112,6 +113,7 @@ final class ConsumerGroup {
         return entriesRead;
     }
 
+    /// Sets the last delivered id and the number of entries that the group has read.
     void moveTo(EntryId id, long read) {
         lastId = id;
         entriesRead = read;
@@ -202,6 +204,7 @@ final class ConsumerGroup {
     /// Returns the delivery for an element of [#pending] or [#pendingOf].
     Delivery deliveryOf(Element element) {
         EntryId id = EntryId.of(element);
+        // The elements of a consumer's own section have no value, so the delivery must be looked up by its id.
         return element.value().length == 0 ? Objects.requireNonNull(delivery(id)) : deliveryOf(id, element.value());
     }
 

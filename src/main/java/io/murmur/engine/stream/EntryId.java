@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The id of a stream entry. Both numbers are unsigned.
+/// The id of a stream entry, written as `millis-sequence`. Both numbers are unsigned, so -1 is the greatest value.
 record EntryId(long millis, long sequence) {
     static final int BYTES = 2 * Long.BYTES;
     static final EntryId MIN = new EntryId(0, 0);
@@ -60,6 +60,7 @@ record EntryId(long millis, long sequence) {
         if (excluded.equals(MIN)) {
             throw new CommandError("invalid end ID for the interval");
         }
+        // Return the previous id. A sequence number of 0 wraps around and borrows from the milliseconds.
         return new EntryId(excluded.millis - (excluded.sequence == 0 ? 1 : 0), excluded.sequence - 1);
     }
 

@@ -61,6 +61,7 @@ final class GroupCommands {
         Request request = call.request();
         Options options = Options.of(call, true);
         StoredStream stream = options.makesStream() ? StoredStream.at(call, 2) : existing(call);
+        // The options take at most three arguments: MKSTREAM and ENTRIESREAD with its value.
         if (request.size() > OPTIONS_AT + 3) {
             throw call.subcommandError();
         }

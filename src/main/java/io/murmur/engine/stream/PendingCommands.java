@@ -27,7 +27,7 @@ final class PendingCommands {
         return Reply.number(count);
     }
 
-    /// `XPENDING key group [[IDLE millis] start end count [consumer]]`.
+    /// Executes `XPENDING key group [[IDLE millis] start end count [consumer]]`.
     static Reply show(Invocation call) {
         Request request = call.request();
         if (request.size() == 3) {
@@ -48,6 +48,7 @@ final class PendingCommands {
         if (count <= 0 || (hasConsumer && reader == null)) {
             return Replies.EMPTY;
         }
+        // Without a consumer argument, list the pending entries of the whole group.
         Section pending = reader == null ? group.pending : group.pendingOf(reader.number());
         List<Reply> found = new ArrayList<>();
         pending.visit(pending.between(first, last), (_, element) -> {

@@ -17,6 +17,7 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
     /// Returns the counter after the group reads the entry `id`. Its previous counter was `before`, at the id
     /// `last`.
     long afterReading(EntryId id, EntryId last, long before) {
+        // Counting on is valid only if no entry was trimmed or deleted since the previous read.
         return before == UNKNOWN || last.isBefore(firstId) || hasGapFrom(last) ? upTo(id) : before + 1;
     }
 
@@ -35,6 +36,7 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
         return length > 0 && hasGap() && !stream.deletedIdMax.isBefore(id);
     }
 
+    /// Returns whether `XDEL` has removed an entry from between the remaining entries, or after them.
     private boolean hasGap() {
         return !stream.deletedIdMax.equals(EntryId.MIN) && !stream.deletedIdMax.isBefore(firstId);
     }

@@ -74,6 +74,7 @@ final class Section {
     }
 
     Ranks ranks() {
+        // The entries are the first section, so their start needs no lookup.
         return new Ranks(prefix[0] == ENTRIES ? 0 : elements.rankOf(prefix), end());
     }
 
@@ -119,6 +120,7 @@ final class Section {
     EntryId idAtEnd(boolean isFirst) {
         Ranks all = ranks();
         List<EntryId> found = new ArrayList<>();
+        // `add` returns true, so the visit stops after the first element.
         elements.visit(all.from(), all.to(), !isFirst, (_, element) -> !found.add(EntryId.of(element)));
         return found.isEmpty() ? EntryId.MIN : found.getFirst();
     }

@@ -28,6 +28,7 @@ final class StoredStream {
     long entriesAdded;
 
     private final Workspace keys;
+    /// The last number that was given to a group or consumer; see [Section].
     private long lastNumber;
 
     StoredStream(Workspace keys, Elements elements) {

@@ -40,11 +40,13 @@ public final class StreamCommands {
         Trimming trimming = new Trimming();
         boolean creates = true;
         int at = 2;
+        // Skip the options. The first argument that is not an option is the id.
         for (int taken = 1; taken > 0 && at < request.size(); at += taken) {
             creates &= !request.is(at, "NOMKSTREAM");
             taken = request.is(at, "NOMKSTREAM") ? 1 : trimming.parseOption(request, at);
         }
         String text = at < request.size() ? EntryId.textAt(request, at) : "*";
+        // The id `*` is generated entirely. In `millis-*`, only the sequence number is generated.
         boolean choosesSequence = text.endsWith("-*");
         EntryId given = text.equals("*") ? null : EntryId.parse(choosesSequence ? text.replace("-*", "-0") : text, 0);
         trimming.check(false);
@@ -77,6 +79,7 @@ public final class StreamCommands {
             throw new CommandError("The stream has exhausted the last possible ID, unable to add more items");
         } else if (given == null) {
             EntryId now = new EntryId(nowMillis, 0);
+            // If the clock is behind the last id, continue from that id, so that ids always grow.
             return last.isBefore(now) ? now : last.next();
         }
         EntryId id = choosesSequence && given.millis() == last.millis()

@@ -29,6 +29,7 @@ final class StreamRead {
 
     private long count = Long.MAX_VALUE;
     private long timeoutMillis = -1;
+    /// Whether delivered entries become pending until they are acknowledged. `NOACK` turns this off.
     private boolean keepsPending = true;
     private int groupAt;
     private int keysAt;
@@ -106,6 +107,8 @@ final class StreamRead {
         return Replies.NULL_ARRAY;
     }
 
+    /// Returns the request with its ids resolved. A blocked `XREAD` must keep the id that `$` meant at first, or it
+    /// would never see a new entry.
     private Request withIds(List<EntryId> ids) {
         int idsAt = request.size() - ids.size();
         return Request.ofBytes(IntStream.range(0, request.size())
@@ -151,6 +154,8 @@ final class StreamRead {
         Section entries = group.stream.entries;
         List<Element> found = entries.first(count, entries.after(group.lastId()));
         if (found.isEmpty()) {
+            // Create an unknown consumer, but do not update the seen time of an existing one. That would make each
+            // empty read a write.
             if (group.reader(request.at(groupAt + 1)) == null) {
                 seeReader(group);
             }

@@ -16,6 +16,7 @@ final class Trimming {
     private long lengthMax = -1;
     private @Nullable EntryId idMin;
     private boolean isApproximate;
+    /// The `LIMIT` option: the most entries to remove, 0 for no limit, or -1 if the option was not given.
     private long limit = -1;
 
     /// Parses the option in argument `at`. Returns the number of arguments that it consumed, or 0 if it is not a
@@ -73,6 +74,7 @@ final class Trimming {
         long count = idMin == null ? Math.max(0, length - lengthMax) : stream.entries.rankOf(idMin);
         if (isApproximate) {
             count = limit == 0 ? count : Math.min(count, limit < 0 ? LIMIT_DEFAULT : limit);
+            // Round down to whole batches, unless the stream becomes empty.
             count -= count == length ? 0 : count % STEP;
         }
         stream.elements.remove(0, count);

@@ -19,6 +19,8 @@ final class CommonSubsequence {
 
     private final byte[] left;
     private final byte[] right;
+    /// `lengths[i][j]` is the length of the longest common subsequence of the first `i` bytes of `left` and the
+    /// first `j` bytes of `right`.
     private final int[][] lengths;
 
     private CommonSubsequence(byte[] left, byte[] right) {
@@ -118,6 +120,7 @@ final class CommonSubsequence {
                 i--;
                 j--;
             }
+            // A run ends at a mismatch, or at the start of either string.
             if (run > 0 && (!isEqual || i == 0 || j == 0)) {
                 if (run >= lengthMin) {
                     matches.add(match(i, j, run, withLengths));

@@ -39,6 +39,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
             return INFINITY;
         }
         try {
+            // A text that is too long is replaced by an empty one, which fails to parse.
             BigDecimal decimal = new BigDecimal(text.length() > LENGTH_MAX ? "" : text);
             long exponent = (long) decimal.precision() - decimal.scale();
             if (decimal.signum() == 0 || Math.abs(exponent) <= EXPONENT_MAX) {
@@ -64,6 +65,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
             return ZERO;
         }
         BigDecimal magnitude = decimal.abs();
+        // Scale by a power of two until the integer part has 64 bits, round to an integer, and scale back.
         int shift = BINARY_DIGITS - 1 - binaryExponent(magnitude);
         BigInteger power = BigInteger.TWO.pow(Math.abs(shift));
         BigDecimal scaled = shift >= 0

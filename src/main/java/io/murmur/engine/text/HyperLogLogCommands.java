@@ -36,6 +36,7 @@ public final class HyperLogLogCommands {
                 .mapToObj(call.request()::at)
                 .toList();
         byte[] after = requireIntact(RedisForm.add(before, elements));
+        // A missing key is created even if no element was added.
         if (Arrays.equals(before, after) && call.keys().has(key)) {
             return Replies.ZERO;
         }

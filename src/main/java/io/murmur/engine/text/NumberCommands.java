@@ -54,6 +54,7 @@ public final class NumberCommands {
     /// Adds two integers, and throws [CommandError] on overflow.
     public static long sumOf(long number, long amount) {
         long sum = number + amount;
+        // The addition has overflowed if the sign of the sum differs from the signs of both operands.
         if (((number ^ sum) & (amount ^ sum)) < 0) {
             throw new CommandError(OVERFLOW);
         }

@@ -56,6 +56,7 @@ final class SetCommand {
         }
         Reply old = options.returnsOld ? TextCommands.toReply(call.text(key)) : Replies.NULL;
         Item before = call.keys().find(key);
+        // XX fails on a missing key, and NX on an existing one.
         if (before == null ? options.ifPresent : options.ifAbsent) {
             return old;
         }

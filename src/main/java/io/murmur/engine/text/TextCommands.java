@@ -84,6 +84,7 @@ public final class TextCommands {
             Key key = call.key(i);
             Item item = call.keys().find(key);
             call.keys().gather(item == null ? 0 : StoredString.lengthOf(item.content()));
+            // Unlike GET, MGET returns nil for a key of another type.
             values.add(item != null && item.content().isString() ? toReply(call.text(key, item)) : Replies.NULL);
         }
         return new Reply.Array(values);
@@ -137,6 +138,7 @@ public final class TextCommands {
             return EMPTY;
         }
         int length = string.length();
+        // Negative indexes count from the end, and both ends are inclusive.
         long from = Math.max(0, first < 0 ? length + first : first);
         long to = Math.min(length - 1L, Math.max(0, last < 0 ? length + last : last));
         return from > to ? EMPTY : Reply.bulk(string.read((int) from, (int) to + 1));
