@@ -9,9 +9,11 @@ import io.murmur.resp.Request;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Estimates the extra steps that a command costs a script because it processes long strings. Copying the arguments
-/// and the reply is counted separately. Keys, collection elements and string chunks are counted by [Workspace#spend]
-/// as they are used.
+/// Estimates the extra steps that a command costs a script because it processes long strings. A step is the unit of a
+/// script's work budget, about one Lua instruction.
+///
+/// Copying the arguments and the reply is counted separately. Keys, collection elements and string chunks are counted
+/// by [Workspace#spend] as they are used.
 final class CommandCost {
     static final int STEPS_AT_LEAST = 100;
     private static final int COPIED_BYTES_PER_STEP = 128;
@@ -29,6 +31,7 @@ final class CommandCost {
                 items(facts, request, keys, database).mapToLong(Item::weight).sum() / SEARCHED_BYTES_PER_STEP;
             case "BITOP", "PFCOUNT", "PFMERGE" ->
                 lengths(facts, request, keys, database).sum() / SEARCHED_BYTES_PER_STEP;
+            // LCS fills a table with one cell for each pair of bytes.
             case "LCS" -> lengths(facts, request, keys, database).reduce(1, Math::multiplyExact) / CELLS_PER_STEP;
             default -> 0;
         };

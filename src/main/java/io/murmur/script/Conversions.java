@@ -102,6 +102,8 @@ final class Conversions {
         };
     }
 
+    /// Converts a table that stands for a single value, such as `{err = "..."}` or `{ok = "..."}`. Returns null for
+    /// any other table.
     private @Nullable Reply scalarIn(Table table) {
         if (table.get("err") instanceof String message) {
             return toFailure(message, "");
@@ -142,6 +144,7 @@ final class Conversions {
             }
             return new Reply.Set(elements);
         }
+        // As in Redis, an array ends at its first nil.
         for (int i = 1; !Values.isNil(table.get(i)); i++) {
             elements.add(toReply(table.get(i), isResp3, depth));
         }

@@ -52,6 +52,7 @@ final class RedisLibrary {
         library.define("REDIS_VERSION_NUM", (double) 0x07_02_00);
     }
 
+    /// Implements `redis.call`, which throws an error reply as a Lua error, and `redis.pcall`, which returns it.
     private Object call(Arguments in, boolean raises) {
         Request request = requestOf(in);
         Reply reply = request == null
@@ -113,6 +114,7 @@ final class RedisLibrary {
         return in.budget().counted(Script.digestOf(Values.bytes(text)));
     }
 
+    /// Implements `redis.error_reply` and `redis.status_reply`.
     private Table reply(Arguments in, boolean isError) {
         if (in.size() != 1 || !(in.at(0) instanceof String text)) {
             return conversions.wrap("err", "ERR wrong number or type of arguments");
@@ -121,6 +123,7 @@ final class RedisLibrary {
             return conversions.wrap("ok", text);
         }
         String message = Numbers.beforeZero(text.startsWith("-") ? text.substring(1) : text);
+        // The first word is the error code. A message of a single word gets the code ERR.
         int space = message.indexOf(' ');
         String code = space < 0 ? "ERR " : message.substring(0, space + 1);
         int from = space + 1;

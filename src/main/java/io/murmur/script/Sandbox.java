@@ -66,6 +66,7 @@ final class Sandbox {
         }
         Budget budget = budgetFor(call.keys());
         budget.work(START_STEPS);
+        // Seed `math.random` from the workspace, so that the script behaves the same on every node.
         libraries.reset(call.keys().random().nextLong());
         ScriptClient client =
                 new ScriptClient(table, engine, call, isReadOnly || script.writes() == Script.Writes.NEVER, budget);

@@ -20,9 +20,13 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
     private static final List<String> FLAGS =
             List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 
+    /// Whether a script may write, according to its first line.
     enum Writes {
+        /// The script has no `#!lua` line. It may write, unless a read-only command such as `EVAL_RO` runs it.
         UNDECLARED,
+        /// The script has a `#!lua` line without `no-writes`. Read-only commands reject it.
         DECLARED,
+        /// The script has the flag `no-writes`.
         NEVER
     }
 

@@ -38,6 +38,7 @@ final class ScriptClient {
         this.isReadOnly = isReadOnly;
         this.budget = budget;
         this.user = caller.userRules().isEmpty() ? null : User.of(caller.userName(), caller.userRules());
+        // A script always starts with RESP2, whatever protocol its caller uses.
         this.client = new Client(caller.database(), false, caller.userName(), caller.userRules());
     }
 
@@ -106,6 +107,7 @@ final class ScriptClient {
         Reply reply = engine.run(request, keys, client);
         budget.work(keys.steps() - stepsBefore);
         Client next = client.after(request, reply);
+        // Reject a SELECT of a database that is not enabled.
         if (next.database() != client.database()
                 && next.database() >= keys.environment().databases()) {
             return Replies.DATABASES_OFF;

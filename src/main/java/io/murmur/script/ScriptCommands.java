@@ -59,6 +59,7 @@ public final class ScriptCommands implements Engine.Extension {
         byte[] source = call.request().at(1);
         Script script = prepare(Script.digestOf(source), source, call);
         StoredScripts stored = new StoredScripts(call.keys());
+        // EVAL also stores the script, so that a later EVALSHA finds it.
         if (stored.use(script.digest()) == null) {
             stored.keepTemporarily(script.digest(), source);
         }

@@ -39,6 +39,7 @@ final class StoredScripts {
         if (item == null) {
             return null;
         }
+        // Renew only after half of the lifetime, so that most uses write nothing.
         if (item.expiresAt() < keys.untrackedMillis() + LIFETIME_MILLIS / 2) {
             keys.setExpiry(key, keys.untrackedMillis() + LIFETIME_MILLIS);
         }
@@ -58,6 +59,7 @@ final class StoredScripts {
         loaded.add(digest);
         write(LOADED, loaded);
         keys.put(key(digest), Item.text(source));
+        // If EVAL stored the script earlier, take it off that list, so that it cannot be evicted.
         List<String> sent = read(listOf(digest));
         if (sent.remove(digest)) {
             write(listOf(digest), sent);

@@ -202,6 +202,8 @@ final class BaseLibrary {
                 .lines()
                 .findFirst()
                 .orElse("");
+        // As in Lua, a name that starts with = or @ appears in errors without that character. Any other name is
+        // quoted as source text.
         String shown = name.startsWith("=") || name.startsWith("@")
                 ? start.substring(1)
                 : "[string \"" + start + (start.equals(name) ? "" : "...") + "\"]";

@@ -41,6 +41,7 @@ final class BitLibrary {
     }
 
     private static String toHex(Arguments in) {
+        // A negative number of digits selects upper case.
         long digits = in.has(1) ? bits(in, 1) : HEX_DIGITS;
         HexFormat format = digits < 0 ? HexFormat.of().withUpperCase() : HexFormat.of();
         return in.budget().counted(format.toHexDigits(bits(in, 0), (int) Math.min(HEX_DIGITS, Math.abs(digits))));

@@ -84,6 +84,7 @@ final class JsonDecoder {
             if (index > 1) {
                 expect(Token.COMMA, isObject ? "comma or object end" : "comma or array end");
             }
+            // The current token is the key. Take its value before `expect` advances past it.
             Object key = isObject ? value : Double.valueOf(index);
             if (isObject) {
                 expect(Token.STRING, "object key string");
@@ -136,6 +137,8 @@ final class JsonDecoder {
         return Token.ERROR;
     }
 
+    /// Returns whether the current token is `word`. The position and the value are set even on a mismatch, because
+    /// the next attempt overwrites them.
     private boolean readLiteral(String word, Object meaning) {
         at = tokenAt + word.length();
         value = meaning;
@@ -201,6 +204,7 @@ final class JsonDecoder {
             }
             point = Character.toCodePoint((char) point, low);
         }
+        // Each escape has six characters, and a surrogate pair takes two escapes.
         at += 6 * Character.charCount(point);
         out.append(Values.text(Character.toString(point).getBytes(StandardCharsets.UTF_8)));
         return true;

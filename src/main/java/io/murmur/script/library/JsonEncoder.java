@@ -64,6 +64,7 @@ final class JsonEncoder {
             char character = text.charAt(i);
             if (character < ' ' || character == '"' || character == '\\' || character == '/' || character == 0x7f) {
                 int escape = ESCAPED.indexOf(character);
+                // Copy the plain text before this character, and then write a short escape or a four-digit one.
                 out.add(text.substring(copied, i)).add('\\').add(escape < 0 ? 'u' : ESCAPES.charAt(escape));
                 out.add(escape < 0 ? HexFormat.of().toHexDigits(character) : "");
                 copied = i + 1;

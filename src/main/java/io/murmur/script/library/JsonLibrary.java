@@ -109,6 +109,7 @@ final class JsonLibrary {
         if (in.at(index) instanceof Boolean isOn) {
             return isOn ? 1 : 0;
         }
+        // The position in this list is the value of the setting: 0, 1 or AS_NULL.
         int position = List.of("off", "on", "null").indexOf(in.text(index));
         if (position < 0 || (position == AS_NULL && setting != Setting.ENCODE_INVALID_NUMBERS)) {
             throw in.badArgument(index, "invalid option '" + in.text(index) + "'");

@@ -22,8 +22,10 @@ public final class Libraries {
         add("cjson", json::addTo);
         add("cmsgpack", MessagePackLibrary::addTo);
         add("struct", StructLibrary::addTo);
+        // This lets scripts call string functions as methods, such as `text:upper()`.
         lua.stringMetatable().define("__index", lua.globals().get("string"));
         lua.stringMetatable().freeze();
+        // As in Redis, reading an undefined global is an error instead of nil.
         Table guard = new Table(lua.budget());
         guard.function("__index", in -> {
             throw new ScriptError("Script attempted to access nonexistent global variable '" + in.text(1) + "'");

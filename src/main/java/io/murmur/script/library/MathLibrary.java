@@ -100,6 +100,7 @@ final class MathLibrary {
         if (number == 0 || !Double.isFinite(number)) {
             return Values.of(number, 0.0);
         }
+        // `getExponent` gives the same result for all subnormal numbers, so scale such a number up first.
         int shift = Math.abs(number) < Double.MIN_NORMAL ? Double.PRECISION : 0;
         int exponent = Math.getExponent(Math.scalb(number, shift)) - shift + 1;
         return Values.of(Math.scalb(number, -exponent), (double) exponent);
@@ -107,6 +108,7 @@ final class MathLibrary {
 
     private double random(Arguments in) {
         state = state * MULTIPLIER + INCREMENT;
+        // `lrand48` returns bits 17 to 47 of the state. The division maps them to [0, 1).
         double fraction = (double) (((state >>> 17) & Integer.MAX_VALUE) % Integer.MAX_VALUE) / Integer.MAX_VALUE;
         if (in.size() == 0) {
             return fraction;

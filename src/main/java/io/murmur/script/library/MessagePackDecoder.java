@@ -27,12 +27,16 @@ final class MessagePackDecoder {
     Object read() {
         budget.work(3);
         int type = (int) unsigned(1);
+        // A small integer, from -32 to 127, is its own type byte.
         if (type < 0x80 || type >= 0xe0) {
             return (double) (byte) type;
         }
+        // Short maps (0x80), arrays (0x90) and strings (0xa0) have their length in the low bits of the type byte.
         if (type < 0xc0) {
             return type < 0xa0 ? table(type & 0xf, type < 0x90) : text(type & 0x1f);
         }
+        // In order: nil, booleans, floats, unsigned and signed integers, strings, arrays and maps. Within a group,
+        // each next type byte doubles the size of the number or of the length field.
         return switch (type) {
             case 0xc0 -> NIL;
             case 0xc2, 0xc3 -> type == 0xc3;

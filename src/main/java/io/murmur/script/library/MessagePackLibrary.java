@@ -80,6 +80,7 @@ final class MessagePackLibrary {
         }
     }
 
+    /// Writes a type byte, followed by `number` as a big-endian integer of `size` bytes.
     private void header(int type, long number, int size) {
         out.add((char) type).addInteger(number, size, true);
     }
@@ -120,6 +121,8 @@ final class MessagePackLibrary {
             out.addInteger(number, 1, true);
             return;
         }
+        // Choose the smallest of 1, 2, 4 and 8 bytes that holds the number. A negative number also needs its sign
+        // bit.
         int bits = Long.SIZE - Long.numberOfLeadingZeros(number < 0 ? ~number << 1 : number);
         int power = 0;
         while ((Byte.SIZE << power) < bits) {
@@ -136,6 +139,7 @@ final class MessagePackLibrary {
             greatest = index == 0 ? Integer.MAX_VALUE : Math.max(greatest, index);
             count++;
         }
+        // A table is an array if its keys are exactly 1 to `count`. Any other key has made the maximum too large.
         boolean isArray = greatest == count;
         if (count < 16) {
             header((isArray ? 0x90 : 0x80) | count, 0, 0);

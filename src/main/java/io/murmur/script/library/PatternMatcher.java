@@ -7,8 +7,6 @@ import java.util.Arrays;
 
 /// Finds the matches of a Lua pattern (reference manual, section 5.4.1) in a text, by backtracking. Each attempt is
 /// charged to the [Budget].
-///
-/// Throughout this class, `at` is an index into the text, and `item` is an index into the pattern.
 final class PatternMatcher {
     private static final int CAPTURES_MAX = 32;
     private static final int FAILED = -1;
@@ -55,6 +53,7 @@ final class PatternMatcher {
             captures = 0;
             start = from;
             end = match(start, isAnchored ? 1 : 0);
+            // An anchored pattern is tried only once. After a failed or an empty match, advance by one character.
             from = isAnchored ? Integer.MAX_VALUE : Math.max(end, start + 1);
             if (end != FAILED) {
                 return true;
@@ -143,6 +142,8 @@ final class PatternMatcher {
         return item < pattern.length() ? pattern.charAt(item) : '\0';
     }
 
+    /// Matches a class with the suffix `*`, `+` or `?`: takes as many characters as possible, and gives them back
+    /// one by one until the rest of the pattern matches.
     private int longest(int at, int item, int suffix) {
         int least = pattern.charAt(suffix) == '+' ? 1 : 0;
         int most = pattern.charAt(suffix) == '?' ? 1 : Integer.MAX_VALUE;
@@ -157,6 +158,7 @@ final class PatternMatcher {
         return result;
     }
 
+    /// Matches a class with the suffix `-`: takes as few characters as the rest of the pattern allows.
     private int shortest(int at, int item, int suffix) {
         for (int next = at; ; next++) {
             int result = match(next, suffix + 1);
@@ -208,6 +210,7 @@ final class PatternMatcher {
         return text.regionMatches(at, text, starts[index], length) ? at + length : FAILED;
     }
 
+    /// Matches `%bxy`, which is a text that starts with x and ends with the y that balances it.
     private int balanced(int at, int item) {
         if (item + 1 >= pattern.length()) {
             throw new ScriptError("unbalanced pattern");
@@ -238,6 +241,8 @@ final class PatternMatcher {
                 && isInSet(at == text.length() ? '\0' : text.charAt(at), item, classEnd);
     }
 
+    /// Returns the index after the character class that starts here. A class is one character, an escape such as
+    /// `%d`, or a set in brackets.
     private int endOfClass(int item) {
         char symbol = pattern.charAt(item);
         if (symbol == '%' && item + 1 == pattern.length()) {

@@ -114,6 +114,7 @@ final class StringFormat {
     }
 
     private void integer(String prefix, String digits) {
+        // As in C, the precision is the minimum number of digits. With precision 0, the number 0 prints as nothing.
         String shown = precision == 0 && digits.equals("0") ? "" : digits;
         pad(prefix, "0".repeat(Math.max(0, precision - shown.length())) + shown, precision < 0);
     }
@@ -125,6 +126,7 @@ final class StringFormat {
                 precision < 0 ? DEFAULT_PRECISION : precision,
                 flags.contains("#"),
                 in.budget());
+        // The flag `#` forces a decimal point.
         if (flags.contains("#") && Double.isFinite(number) && !digits.contains(".")) {
             digits = digits.contains("e") ? digits.replace("e", ".e") : digits + ".";
         }

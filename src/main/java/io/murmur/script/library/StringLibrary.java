@@ -88,6 +88,8 @@ final class StringLibrary {
         return out.toString();
     }
 
+    /// Implements `string.find`, which returns the positions of a match and its captures, and `string.match`, which
+    /// returns only the captures.
     private static Object[] search(Arguments in, boolean givesPositions) {
         String text = in.text(0);
         String pattern = in.text(1);
@@ -157,6 +159,7 @@ final class StringLibrary {
         Object value = in.at(2) instanceof Table table
                 ? in.lua().get(table, matcher.capture(0))
                 : in.lua().apply(in.at(2), matcher.captures(true));
+        // A result of nil or false keeps the matched text.
         String text = Values.isTrue(value) ? Values.asText(value, in.budget()) : matcher.matched();
         if (text == null) {
             throw new ScriptError("invalid replacement value (a " + Values.typeOf(value) + ")");
@@ -164,6 +167,8 @@ final class StringLibrary {
         return text;
     }
 
+    /// Appends the replacement string of `gsub`. `%0` stands for the whole match, and `%1` to `%9` for the
+    /// captures.
     private static void expand(String template, PatternMatcher matcher, Output out) {
         int at = 0;
         while (at < template.length()) {

@@ -90,6 +90,7 @@ final class StructLibrary {
         return at == start ? otherwise : (int) number;
     }
 
+    /// Returns the number of padding bytes that align the current field, if it would start at `offset`.
     private int paddingAt(long offset) {
         int unit = Math.min(size, alignment);
         return size == 0 || type == 'c' ? 0 : (int) (unit - (offset & (unit - 1))) & (unit - 1);
@@ -146,6 +147,7 @@ final class StructLibrary {
             in.budget().allocate(size);
             offset += size;
         }
+        // The last result is the position of the first unread byte, counted from 1.
         values.add(offset + 1.0);
         return values.toArray();
     }
@@ -180,6 +182,7 @@ final class StructLibrary {
         return switch (type) {
             case 'f' -> (double) Float.intBitsToFloat((int) bits);
             case 'd' -> Double.longBitsToDouble(bits);
+            // The two shifts extend the sign.
             case 'b', 'h', 'i', 'l' -> (double) ((bits << unused) >> unused);
             default -> Numbers.fromUnsigned(bits);
         };

@@ -108,6 +108,7 @@ final class TableLibrary {
         return Values.of();
     }
 
+    /// Merges the two sorted runs of `width` values that begin at `start`.
     private static void merge(Arguments in, Object[] from, Object[] to, int start, int width) {
         int middle = Math.min(start + width, from.length);
         int end = Math.min(middle + width, from.length);

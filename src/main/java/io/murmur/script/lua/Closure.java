@@ -48,6 +48,7 @@ final class Closure implements Callable {
         }
 
         void close() {
+            // From here on, the variable lives in an array of its own instead of the frame's registers.
             registers = Values.of(get());
             index = 0;
         }

@@ -21,6 +21,7 @@ public final class Code {
     Code(Prototype prototype, String sourceName) {
         this.prototype = prototype;
         this.sourceName = sourceName;
+        // In LuaJ, `k` holds the constants of a function, and `p` the functions that are nested in it.
         this.constants = Arrays.stream(prototype.k).map(Code::constant).toArray();
         this.functions = Arrays.stream(prototype.p)
                 .map(inner -> new Code(inner, sourceName))
@@ -45,8 +46,10 @@ public final class Code {
         budget.work(at + (long) prototype.locvars.length);
         LuaString local = prototype.getlocalname(register + 1, at);
         if (local != null) {
+            // A name in parentheses belongs to a variable that the compiler generated, such as a loop's state.
             return local.charAt(0) == '(' ? null : "local '" + local.tojstring() + "'";
         }
+        // The register is a temporary. Search backward for the instruction that loaded it.
         int before = at - 1;
         while (before >= 0 && !sets(prototype.code[before], register)) {
             before--;

@@ -138,6 +138,8 @@ final class Frame {
 
     private void jump(int a, int distance) {
         next += distance;
+        // A jump that leaves a block also closes the variables that were captured in it. `a` is their first register
+        // plus one.
         if (a > 0) {
             closeFrom(a - 1);
         }
@@ -151,6 +153,8 @@ final class Frame {
         }
     }
 
+    /// Reads values from consecutive registers. With a count operand of 0, it reads up to the pending values, and
+    /// then those.
     private Object[] collect(int from, int counted) {
         int fixed = counted > 0 ? counted - 1 : pendingAt - from;
         int size = counted > 0 ? fixed : fixed + pending.length;
@@ -166,6 +170,8 @@ final class Frame {
         return values;
     }
 
+    /// Writes values to consecutive registers, padded with nil. With a count operand of 0, the values become
+    /// pending instead.
     private void store(int from, int counted, Object[] values) {
         budget.work((counted + values.length) / 4);
         if (counted == 0) {
@@ -310,6 +316,7 @@ final class Frame {
         registers[a + 1] = loopNumber(a + 1, "limit");
         double step = loopNumber(a + 2, "step");
         registers[a + 2] = step;
+        // The loop instruction adds the step before each iteration, including the first one.
         registers[a] = start - step;
         next += distance;
     }

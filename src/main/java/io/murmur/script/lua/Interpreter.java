@@ -47,6 +47,7 @@ public final class Interpreter {
 
     /// Turns a compiled chunk into a function.
     public Callable load(Code chunk) {
+        // The only captured variable of a chunk is `_ENV`, the table of globals.
         return new Closure(chunk, new Closure.Upvalue[] {new Closure.Upvalue(Values.of(globals), 0)}, budget);
     }
 
@@ -91,6 +92,7 @@ public final class Interpreter {
         }
     }
 
+    /// Runs a function written in Lua. Each tail call replaces the frame, so that the Java stack does not grow.
     private Object[] run(Closure first, Object[] arguments, int depth) {
         Frame frame = new Frame(this, first, arguments);
         while (true) {
@@ -215,6 +217,7 @@ public final class Interpreter {
         if (!Values.isNil(handler)) {
             return Values.isTrue(apply(handler, left, right));
         }
+        // Without `__le`, Lua evaluates `a <= b` as `not (b < a)`.
         Object opposite = sharedMetamethod(left, right, "__lt");
         if (!Values.isNil(opposite)) {
             return !Values.isTrue(apply(opposite, right, left));
@@ -225,6 +228,7 @@ public final class Interpreter {
                 + (first.equals(second) ? "two " + first + " values" : first + " with " + second));
     }
 
+    /// Returns the metamethod of two tables if both have the same one, and otherwise nil.
     private Object sharedMetamethod(Object left, Object right, String event) {
         if (!(left instanceof Table && right instanceof Table)) {
             return NIL;

@@ -40,6 +40,7 @@ final class LiveValues {
     /// Returns the total size of the added values and of everything that they refer to.
     long bytes() {
         while (!unvisited.isEmpty()) {
+            // Keep this a separate statement. The call adds to `bytes`, and `bytes += call()` would lose that update.
             long own = contentOf(unvisited.removeLast());
             bytes += Budget.OBJECT_BYTES + own;
         }

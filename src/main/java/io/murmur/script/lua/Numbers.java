@@ -30,6 +30,7 @@ public final class Numbers {
     }
 
     public static double fromUnsigned(long bits) {
+        // Halve the number so that it is positive. Keeping the lowest bit makes the rounding correct.
         return bits >= 0 ? (double) bits : 2.0 * (double) ((bits >>> 1) | (bits & 1));
     }
 
@@ -91,6 +92,7 @@ public final class Numbers {
 
     /// Formats a number like `%g` in C, with `digits` significant digits.
     public static String general(double number, int digits, Budget budget) {
+        // Fast path for an integer that has no more digits than the precision.
         if (Math.abs(number) < 0x1p63 && number == Math.rint(number)) {
             budget.work(3);
             String whole = Long.toString((long) Math.abs(number));
@@ -117,6 +119,8 @@ public final class Numbers {
         int digits = style == 'e' ? precision + 1 : Math.max(1, precision);
         BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
         int exponent = rounded.precision() - rounded.scale() - 1;
+        // As in C, `%g` uses an exponent only for very small numbers, and for those with more digits than the
+        // precision.
         boolean isPlain = style == 'g' && exponent >= -4 && exponent < digits;
         BigDecimal shown = isPlain ? rounded : rounded.scaleByPowerOfTen(-exponent);
         shown = style == 'g' && !keepsZeros

@@ -16,6 +16,7 @@ public final class ScriptError extends RuntimeException {
     }
 
     private ScriptError(Object value, boolean lacksPosition) {
+        // Scripts may raise errors often, so no stack trace is captured.
         super(null, null, false, false);
         this.value = value;
         this.lacksPosition = lacksPosition;
@@ -44,10 +45,13 @@ public final class ScriptError extends RuntimeException {
         return position;
     }
 
+    /// Called when the error propagates out of a [Builtin]. An operator error then gets no position.
     void leaveBuiltin() {
         lacksPosition &= !isOfOperation;
     }
 
+    /// Called when the error propagates through a function written in Lua. The first such function gives the
+    /// position.
     void locate(Frame frame) {
         if (position.isEmpty()) {
             position = frame.position();

@@ -121,6 +121,7 @@ public final class Table {
             case Callable function -> function.identity();
             default -> 0;
         };
+        // Fibonacci hashing spreads the bits. The multiplication and the shift then map the hash onto the buckets.
         return (int) ((Integer.toUnsignedLong(hash * 0x9E3779B9) * buckets.length) >>> Integer.SIZE);
     }
 
@@ -133,6 +134,9 @@ public final class Table {
         return link - 1;
     }
 
+    /// Chooses new sizes for the array and the hash table, with space for one more key.
+    ///
+    /// @param newIndex the key that is being added if it is a positive integer, and otherwise 0
     private void rehash(int newIndex) {
         int[] indexesByPower = new int[Integer.SIZE + 1];
         indexesByPower[powerOf(newIndex)]++;
@@ -153,6 +157,7 @@ public final class Table {
                 fields++;
             }
         }
+        // Find the greatest power of two n for which more than half of the keys 1 to n are in use.
         int slots = 0;
         int inArray = 0;
         int indexes = 0;
@@ -226,6 +231,8 @@ public final class Table {
     public int length() {
         int present = 0;
         int absent = array.length;
+        // If the array is empty or its last slot is used, the sequence may continue in the hash table. Double the
+        // index until one has no value. A binary search then finds the border.
         if (absent == 0 || !Values.isNil(array[absent - 1])) {
             present = absent++;
             while (absent < Integer.MAX_VALUE / 2 && !Values.isNil(get(absent))) {

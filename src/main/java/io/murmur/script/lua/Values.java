@@ -40,6 +40,7 @@ public final class Values {
         return value == Constant.NIL;
     }
 
+    /// Returns whether Lua treats a value as true. Only nil and false are not.
     public static boolean isTrue(Object value) {
         return value instanceof Boolean truth ? truth : !isNil(value);
     }
