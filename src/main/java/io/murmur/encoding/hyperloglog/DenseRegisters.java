@@ -17,6 +17,7 @@ final class DenseRegisters {
             int at = (i * BITS) >>> 3;
             int shifted = registers[i] << ((i * BITS) & 7);
             packed[at] |= (byte) shifted;
+            // A register can span two bytes.
             if (shifted > 0xFF) {
                 packed[at + 1] |= (byte) (shifted >>> 8);
             }
@@ -52,6 +53,7 @@ final class DenseRegisters {
         int shift = (register.index() * BITS) & 7;
         int next = shift > 8 - BITS ? at + 1 : at;
         int before = (((packed[at] & 0xFF) | (packed[next] << 8)) >>> shift) & MASK;
+        // Flipping the bits in which the old and the new value differ leaves the neighbouring registers unchanged.
         int flipped = (before ^ Math.max(before, register.value())) << shift;
         packed[at] ^= (byte) flipped;
         packed[next] ^= (byte) (flipped >>> 8);

@@ -16,6 +16,7 @@ final class Estimator {
         for (byte register : registers) {
             histogram[register]++;
         }
+        // The names m, z, sigma and tau are those of the paper.
         double m = HyperLogLog.REGISTERS;
         double z = m * tau((m - histogram[LAST + 1]) / m);
         for (int value = LAST; value >= 1; value--) {
@@ -25,6 +26,7 @@ final class Estimator {
         return Math.round(ALPHA * m * m / z);
     }
 
+    /// Computes the correction for registers that are still zero. The series is summed until it stops changing.
     private static double sigma(double share) {
         if (share == 1) {
             return Double.POSITIVE_INFINITY;
@@ -42,6 +44,8 @@ final class Estimator {
         return z;
     }
 
+    /// Computes the correction for registers that have the greatest value. The series is summed until it stops
+    /// changing.
     private static double tau(double share) {
         if (share == 0 || share == 1) {
             return 0;

@@ -52,6 +52,7 @@ public final class HyperLogLog {
     record Register(int index, int value) {
         static Register of(byte[] element) {
             long hash = MurmurHash64.hash(element, SEED);
+            // The extra 1 bit caps the value at VALUE_MAX.
             long rest = (hash >>> 14) | (1L << 50);
             return new Register((int) hash & (REGISTERS - 1), Long.numberOfTrailingZeros(rest) + 1);
         }
@@ -93,6 +94,7 @@ public final class HyperLogLog {
         int before = -1;
         for (int i = 0; i < REGISTERS; i++) {
             if (registers[i] != 0) {
+                // A pair stores the distance from the previous index, which usually fits into one byte.
                 out.varint(i - before).u8(registers[i]);
                 before = i;
             }

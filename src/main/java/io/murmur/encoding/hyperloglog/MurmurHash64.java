@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 final class MurmurHash64 {
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    // The multiplier and the shift, named as in the reference implementation.
     private static final long M = 0xc6a4a7935bd1e995L;
     private static final int R = 47;
 

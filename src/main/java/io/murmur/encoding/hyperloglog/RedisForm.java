@@ -45,7 +45,9 @@ public final class RedisForm {
         BytesWriter runs = new BytesWriter(HEADER_BYTES);
         for (int at = 0; at < registers.length; ) {
             int value = registers[at];
+            // One run covers any number of zeros, but at most four other registers.
             int limit = value == 0 ? registers.length : Math.min(registers.length, at + 4);
+            // Comparing the registers with themselves, shifted by one, finds the end of the run.
             int differing = Arrays.mismatch(registers, at, limit - 1, registers, at + 1, limit);
             int repeats = differing < 0 ? limit - 1 - at : differing;
             if (value > SPARSE_VALUE_MAX || HEADER_BYTES + runs.size() >= SPARSE_BYTES_MAX) {

@@ -24,6 +24,7 @@ public final class BackLengths {
     public static boolean hasPadding(byte[] payload) {
         RdbInput in = new RdbInput(payload, payload.length, UNLIMITED);
         for (long nodes = RdbType.isStream(in.type()) ? in.count() : 0; nodes > 0; nodes--) {
+            // Skip the id of the stream node. Its listpack follows.
             in.bytes();
             if (!paddingsIn(in.bytes()).isEmpty()) {
                 return true;
@@ -42,6 +43,7 @@ public final class BackLengths {
             DumpWriter.writeText(in.text(), out);
             DumpWriter.writeText(shortened(in.bytes()), out);
         }
+        // Copy the rest of the payload unchanged, and replace the checksum at its end.
         out.raw(payload, in.position(), payload.length - Long.BYTES - in.position());
         return out.i64(Long.reverseBytes(Crc64.of(out.buffer(), out.size()))).toByteArray();
     }

@@ -41,6 +41,7 @@ final class Crc64 {
         long shifted = first;
         // Bit 63 represents the polynomial 1, so this value is x to the power of 8.
         long power = Long.MIN_VALUE >>> Byte.SIZE;
+        // Exponentiation by squaring over the bits of the length.
         for (long left = secondLength; left != 0; left >>>= 1) {
             shifted = (left & 1) == 0 ? shifted : product(shifted, power);
             power = product(power, power);
@@ -48,6 +49,7 @@ final class Crc64 {
         return shifted ^ second;
     }
 
+    /// Multiplies two polynomials modulo the CRC polynomial.
     private static long product(long left, long right) {
         long product = 0;
         long term = right;

@@ -135,6 +135,7 @@ public final class DumpReader {
             case RdbType.HASH_COMPACT, RdbType.HASH_COMPACT_LISTPACK -> compactFields(type);
             case RdbType.SORTED_SET, RdbType.SORTED_SET_AS_TEXT -> ranked(type, in.count());
             case RdbType.SORTED_SET_ZIPLIST -> ranked(new Ziplist(in.bytes()));
+            // The only remaining type is SORTED_SET_LISTPACK. Unknown types have been rejected above.
             default -> ranked(new Listpack(in.bytes()));
         };
         in.expectEnd();
@@ -151,6 +152,7 @@ public final class DumpReader {
             case RdbType.ARRAY -> "an array";
             case RdbType.MODULE_FIRST, RdbType.MODULE -> "a value of a module";
             default -> {
+                // Redis has never assigned the number after MODULE.
                 boolean isKnown = type <= RdbType.SET_LISTPACK && type != RdbType.MODULE + 1;
                 yield isKnown ? null : "a value of the unknown type " + type;
             }
@@ -198,6 +200,7 @@ public final class DumpReader {
         }
         PackedEntries values = type == RdbType.HASH_COMPACT ? texts(fields.size()) : new Listpack(in.bytes());
         if (type == RdbType.HASH_COMPACT_LISTPACK) {
+            // Skip the id of the template.
             values.required();
         }
         fields.forEach(field -> decoded.put(field, values.required()));

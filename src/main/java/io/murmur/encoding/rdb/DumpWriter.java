@@ -19,6 +19,7 @@ public final class DumpWriter {
 
     private static final int EXPIRING_HASH_VERSION = 12;
 
+    // A length takes 6, 14, 32 or 64 bits. Its first byte says which.
     private static final int SHORT_MAX = 1 << 6;
     private static final int MIDDLE_MAX = 1 << 14;
     private static final int MIDDLE = 0x40;
@@ -51,6 +52,7 @@ public final class DumpWriter {
             case StreamContent stream -> StreamWriter.write(stream, withActiveTimes, out);
             case Content.Unsupported(var what) -> throw new InvariantViolation("no key holds " + what);
         }
+        // The footer is the version as two little-endian bytes, and the checksum.
         out.u8(withActiveTimes ? StreamWriter.ACTIVE_TIMES_VERSION : versionOf(content))
                 .u8(0);
         out.i64(Long.reverseBytes(Crc64.of(out.buffer(), out.size())));

@@ -40,6 +40,8 @@ final class ExpiringHashReader {
         } else if (type == RdbType.HASH_EXPIRING_EARLY) {
             readTable(0);
         } else if (type == RdbType.HASH_EXPIRING) {
+            // The payload begins with the earliest expiry time. The other times are stored as their distance from it,
+            // plus 1.
             readTable(millis() - 1);
         } else {
             if (type == RdbType.HASH_LISTPACK_EXPIRING) {

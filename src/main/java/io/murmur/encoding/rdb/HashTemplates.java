@@ -85,6 +85,8 @@ final class HashTemplates {
         return template.fields();
     }
 
+    /// Copies `count` strings from the file to `out` without decoding them. Returns false if `out` would exceed
+    /// `limit` bytes.
     private boolean copyTexts(long count, BytesWriter out, int limit) {
         in.startRecord(out, limit);
         for (long left = count; left != 0; left--) {

@@ -29,6 +29,7 @@ final class Listpack implements PackedEntries {
         }
         byte[] entry = entry(first);
         int length = in.position() - from;
+        // For these three lengths, older servers write a leading zero byte and newer ones do not; see BackLengths.
         boolean hasTwoForms = length == 16_383 || length == 2_097_151 || length == 268_435_455;
         paddingAt = hasTwoForms && in.peek() == 0 ? in.position() : -1;
         in.skip(lengthBytes(length) - (hasTwoForms && paddingAt < 0 ? 1 : 0));
@@ -41,6 +42,8 @@ final class Listpack implements PackedEntries {
         return paddingAt;
     }
 
+    /// Decodes an entry. The high bits of its first byte select a 7-bit integer, a string with a 6-bit length, a
+    /// signed 13-bit integer, a string with a 12-bit length, or a wider encoding.
     private byte[] entry(int first) {
         if (first < 0x80) {
             return Numbers.text(first);

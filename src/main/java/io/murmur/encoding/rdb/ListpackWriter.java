@@ -18,6 +18,7 @@ final class ListpackWriter {
 
     ListpackWriter number(long number) {
         int from = out.size();
+        // A number below 128 is its own first byte. 0xF4 announces a 64-bit integer.
         if (number >= 0 && number < 0x80) {
             out.u8((int) number);
         } else {
@@ -30,6 +31,7 @@ final class ListpackWriter {
     ListpackWriter texts(List<Value> texts) {
         for (Value text : texts) {
             int from = out.size();
+            // A string of up to 63 bytes has its length in the first byte. 0xF0 announces a 32-bit length.
             if (text.length() < 0x40) {
                 out.u8(0x80 | text.length());
             } else {

@@ -14,6 +14,7 @@ final class LittleEndian {
             number |= (long) in.u8() << (at * Byte.SIZE);
         }
         int unused = Long.SIZE - bytes * Byte.SIZE;
+        // The two shifts extend the sign.
         return number << unused >> unused;
     }
 }

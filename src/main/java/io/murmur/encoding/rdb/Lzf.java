@@ -25,6 +25,8 @@ final class Lzf {
         int at = 0;
         while (!in.isAtEnd()) {
             int control = in.u8();
+            // A control byte below 32 starts a run of literal bytes. Any other starts a back-reference: three bits of
+            // length, and the five high bits of the distance.
             int length = control < LITERALS_MAX ? control + 1 : (control >>> LENGTH_SHIFT) + 2;
             if (control < LITERALS_MAX) {
                 require(length <= size - at);

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class RdbFileInput {
 
     private static final int BUFFER_BYTES = 64 << 10;
+    // The two high bits of a first byte select a 6-bit length, a 14-bit length, a longer one, or a specially encoded
+    // string.
     private static final int KIND_SHIFT = 6;
     private static final int REST = 0x3F;
     private static final int LONG = 0x80;
@@ -37,6 +39,7 @@ final class RdbFileInput {
         return Crc64.continued(checksumBefore, buffer, 0, at);
     }
 
+    /// Returns whether the file has ended. Refills the buffer if all its bytes have been consumed.
     boolean isAtEnd() {
         if (at == end) {
             checksumBefore = checksum();
@@ -142,8 +145,10 @@ final class RdbFileInput {
         if (first >>> KIND_SHIFT != ENCODED) {
             skip(number(first));
         } else if ((first & REST) < ENCODED) {
+            // An integer of 1, 2 or 4 bytes.
             skip(1L << (first & REST));
         } else if ((first & REST) == ENCODED) {
+            // An LZF string: the compressed length, the original length, and the compressed bytes.
             long packed = number();
             number();
             skip(packed);

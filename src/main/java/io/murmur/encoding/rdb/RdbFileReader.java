@@ -71,6 +71,7 @@ public final class RdbFileReader {
         }
         String header = start.toString();
         if (header.matches("(REDIS[0-9]|VALKEY)[0-9]{3}")) {
+            // In both `REDIS0011` and `VALKEY080`, the last three digits are the version.
             return Integer.parseInt(header.substring("VALKEY".length()));
         } else if (header.isEmpty()) {
             throw new MalformedBytes("it is empty");
@@ -201,11 +202,13 @@ public final class RdbFileReader {
         if (!(owner instanceof RdbEntry.Stored(var stored))) {
             return owner;
         }
+        // Report the lost metadata first. The next call returns the key itself.
         pending = owner;
         return new RdbEntry.Foreign(stored.key().toString(), "data that a module has attached to a key");
     }
 
     private RdbEntry key(int type) {
+        // An expiry opcode applies only to the key that follows it.
         long end = expiresAt;
         expiresAt = DumpedKey.NEVER;
         byte[] name = in.text(NAME_BYTES_MAX);
@@ -222,6 +225,7 @@ public final class RdbFileReader {
         } else if (database == 0 && Key.isReserved(name)) {
             return foreign(name, "a key that begins with bytes that Murmur reserves");
         }
+        // Append the footer of a DUMP payload: the version and the checksum.
         payload.u8(version & 0xFF).u8(version >>> Byte.SIZE);
         payload.i64(Long.reverseBytes(Crc64.of(payload.buffer(), payload.size())));
         return new RdbEntry.Stored(

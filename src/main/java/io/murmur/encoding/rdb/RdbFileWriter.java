@@ -54,6 +54,7 @@ public final class RdbFileWriter {
         }
         DumpWriter.writeText(Value.ofOwned(key.key().name()), head.u8(type));
         put(head.buffer(), 0, head.size());
+        // In a file, the key stands between the type and the value, and the value has no footer.
         put(payload, 1, payload.length - 1 - DumpWriter.FOOTER_BYTES);
     }
 
@@ -93,6 +94,7 @@ public final class RdbFileWriter {
     public byte[] finish() {
         put(new byte[] {(byte) RdbOpcode.END}, 0, 1);
         byte[] header = ((version < REDIS_7_0 ? "REDIS000" : "REDIS00") + version).getBytes(StandardCharsets.US_ASCII);
+        // The header is known only now, so its checksum is combined with that of the body.
         long checksum = Crc64.joined(Crc64.of(header, header.length), bodyChecksum, bodyBytes);
         head.reset().i64(Long.reverseBytes(checksum));
         sink.put(head.buffer(), 0, head.size());

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads lengths and strings in the encoding of a Redis snapshot (RDB). Use one instance per payload.
 final class RdbInput {
 
+    // The two high bits of a first byte select a 6-bit length, a 14-bit length, a longer one, or a specially encoded
+    // string.
     private static final int KIND_SHIFT = 6;
     private static final int REST = 0x3F;
     private static final int LONG = 0x80;
@@ -83,6 +85,7 @@ final class RdbInput {
         if (first >>> KIND_SHIFT != 3) {
             return in.raw(countBytes(length(first)));
         }
+        // The special encodings are integers of 1, 2 and 4 bytes, and LZF compression.
         return switch (first & REST) {
             case 0 -> Numbers.text((byte) in.u8());
             case 1 -> Numbers.text(Short.reverseBytes((short) in.u16()));
@@ -107,6 +110,7 @@ final class RdbInput {
         return (int) length;
     }
 
+    /// Counts the bytes of a string against the limit, and returns their number.
     private int countBytes(long length) {
         if (length > limits.bytesMax() - unpacked) {
             throw limitExceeded("the value is larger than the " + limits.bytesMax() + " bytes that are allowed");

@@ -18,7 +18,7 @@ public record StreamContent(
                 .thenComparing(StreamId::sequence, Long::compareUnsigned);
     }
 
-    /// An entry of the stream. In `words`, each field is followed by its value.
+    /// An entry of the stream. In `fieldsAndValues`, each field is followed by its value.
     public record Entry(StreamId id, List<Value> words) {}
 
     /// A consumer group. `entriesRead` is -1 if the count is unknown.

@@ -75,6 +75,7 @@ final class StreamReader {
     /// Skips the state that `XADD ... IDMP` keeps to detect duplicates: two settings, the ids of each producer, and
     /// two counters.
     private void skipProducers() {
+        // The two settings have the same encoding as an id, and so have the two counters below.
         id();
         if (!readNamedItems(_ -> readNamedItems(_ -> id())).isEmpty()) {
             losses.add("a stream that loses the ids with which XADD ... IDMP detects duplicates");
@@ -87,6 +88,7 @@ final class StreamReader {
     }
 
     private void readNode(StreamId base, Listpack node) {
+        // The node states its numbers of live and of deleted entries. Both kinds are stored.
         long count = number(node) + number(node);
         List<Value> fields = new ArrayList<>();
         for (long left = number(node); left != 0; left--) {
@@ -99,6 +101,7 @@ final class StreamReader {
             long flags = number(first);
             StreamId id = new StreamId(base.millis() + number(node), base.sequence() + number(node));
             List<Value> words = words(node, (flags & SAME_FIELDS) == 0 ? null : fields);
+            // Skip the item count that ends the entry.
             number(node);
             if ((flags & DELETED) == 0) {
                 require(!words.isEmpty() && StreamId.ORDER.compare(greatest, id) < 0);
@@ -158,6 +161,7 @@ final class StreamReader {
     private StreamContent.Group group(Value name, StreamId lastOfStream) {
         StreamId lastId = id();
         long entriesRead = type == RdbType.STREAM ? entriesUpTo(lastId, lastOfStream) : in.count();
+        // The group lists all pending entries first. Each consumer then names the ids that belong to it.
         TreeMap<StreamId, StreamContent.Pending> unowned = new TreeMap<>(StreamId.ORDER);
         for (long left = in.count(); left != 0; left--) {
             in.countElement();

@@ -29,6 +29,7 @@ final class StreamWriter {
                 Math.ceilDiv(entries.size(), NODE_ENTRIES),
                 out.u8(withActiveTimes ? RdbType.STREAM_3 : RdbType.STREAM_2));
         for (int from = 0; from < entries.size(); from += NODE_ENTRIES) {
+            // The id of a node is written as a string of 16 bytes.
             writeFixed(entries.get(from).id(), out.u8(StreamId.BYTES));
             DumpWriter.writeText(node(entries.subList(from, Math.min(entries.size(), from + NODE_ENTRIES))), out);
         }
@@ -44,6 +45,7 @@ final class StreamWriter {
     private static Value node(List<StreamContent.Entry> entries) {
         StreamId base = entries.getFirst().id();
         List<Value> fields = everyOtherWord(entries.getFirst(), 0);
+        // The header: live entries, deleted entries, the field names of the first entry, and a terminating 0.
         ListpackWriter node = new ListpackWriter()
                 .number(entries.size())
                 .number(0)
@@ -66,6 +68,7 @@ final class StreamWriter {
         return node.finish();
     }
 
+    /// Returns the field names of an entry if `from` is 0, and its values if `from` is 1.
     private static List<Value> everyOtherWord(StreamContent.Entry entry, int from) {
         return IntStream.range(0, entry.words().size() / 2)
                 .mapToObj(i -> entry.words().get(from + 2 * i))

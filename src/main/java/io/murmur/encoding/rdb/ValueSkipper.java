@@ -73,6 +73,7 @@ final class ValueSkipper {
                 + ": it is damaged, or its version " + version + " is too new");
     }
 
+    /// Skips the given numbers of variable-length integers, strings and raw bytes, in that order.
     private void skipElement(int numbers, int texts, int bytes) {
         in.skipNumbers(numbers);
         for (int i = 0; i < texts; i++) {
@@ -84,12 +85,15 @@ final class ValueSkipper {
     private void skipMemberWithTextScore() {
         in.skipText();
         int length = in.u8();
+        // The three highest lengths stand for NaN and the infinities, and no text follows them.
         in.skip(length < SCORE_WITHOUT_TEXT_MIN ? length : 0);
     }
 
     /// Skips a stream. [StreamReader] describes its parts.
     private void skipStream(int type) {
         in.skipEach(() -> skipElement(0, 2, 0));
+        // The length and the last id. Newer formats add the first id, the greatest deleted id and the number of added
+        // entries. An id is two numbers.
         in.skipNumbers(type == RdbType.STREAM ? 3 : 8);
         in.skipEach(() -> skipGroup(type));
         if (type >= RdbType.STREAM_4) {

@@ -26,6 +26,7 @@ final class Ziplist implements PackedEntries {
             return null;
         }
         in.skip(previousLength == LONG_PREVIOUS_LENGTH ? Integer.BYTES : 0);
+        // The two high bits select a string with a length of 6, 14 or 32 bits, or an integer.
         int first = in.u8();
         return Value.ofOwned(
                 switch (first >>> 6) {
