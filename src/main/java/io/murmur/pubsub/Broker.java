@@ -287,6 +287,7 @@ public final class Broker {
         flushSoon();
     }
 
+    /// Creates the stream to another node. It begins with this node's event setting and all its topics.
     private OutgoingStream beginStream() {
         OutgoingStream stream = new OutgoingStream(++streams);
         stream.add(new Update.EventsSet(eventSetting).encode());
@@ -320,6 +321,7 @@ public final class Broker {
 
     private synchronized void receive(NodeId from, BrokerFrame frame, Consumer<Value> relayed) {
         RemoteBroker remote = remotes.get(from);
+        // Ignore a frame from a process other than the one that membership has last reported.
         if (remote == null || remote.boot() != frame.boot()) {
             return;
         }
@@ -336,6 +338,7 @@ public final class Broker {
                     relayed);
             if (stream != null) {
                 long updates = stream.updates();
+                // Acknowledge the updates only once their messages are in the local mailboxes.
                 var _ = delivered().thenRun(() -> applied(remote, stream, updates));
             }
         } catch (MalformedBytes malformed) {

@@ -69,6 +69,7 @@ public record EventClasses(int bits) {
             return;
         }
         byte[] word = event.getBytes(StandardCharsets.UTF_8);
+        // K publishes the event's name on the channel of the key, and E the key on the channel of the event.
         if (has('K')) {
             messages.accept(channel("keyspace", key, key.name()), word);
         }

@@ -15,6 +15,7 @@ public record EventSetting(long version, EventClasses classes) {
     private static final int FORMAT = 1;
 
     boolean replaces(EventSetting other) {
+        // Equal versions are ordered by their bits, so that all nodes choose the same setting.
         return version == other.version ? classes.bits() > other.classes.bits() : version > other.version;
     }
 

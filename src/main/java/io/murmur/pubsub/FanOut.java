@@ -45,6 +45,7 @@ final class FanOut {
     private final ConcurrentLinkedQueue<Runnable> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong backlogBytes = new AtomicLong();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
+    /// The topics that have lost a message, and whose subscribers are about to be disconnected.
     private final Set<Topic> overrun = ConcurrentHashMap.newKeySet();
     /// All subscribers, each with the write queue that its last message used.
     private final Map<Subscriber, WriteQueue> all = new HashMap<>();
@@ -114,6 +115,8 @@ final class FanOut {
         schedule();
     }
 
+    /// Starts applying an action to the subscribers of a topic. [#fillMailboxes] does the work, a few subscribers
+    /// at a time.
     private void visitAll(Topic topic, Consumer<Subscriber> action) {
         rest = subscribers.getOrDefault(topic, Set.of()).iterator();
         visit = action;
@@ -165,6 +168,7 @@ final class FanOut {
         long began = System.nanoTime();
         long nanos = Math.clamp((began - scheduledNanos) / 2, SLICE_NANOS_MIN, SLICE_NANOS_MAX);
         try {
+            // Spend at most half of the slice on filling mailboxes, and the rest on writing to sockets.
             boolean hasMore = true;
             while (hasMore) {
                 hasMore = fillMailboxes() && System.nanoTime() - began < nanos / 2;
@@ -177,6 +181,8 @@ final class FanOut {
                 disconnectSlowest();
             }
         } finally {
+            // Clear the flag before checking for work. Otherwise a task that another thread adds in between would
+            // never run.
             isScheduled.set(false);
             if (rest.hasNext() || !queue.isEmpty() || isWriting() || unreadBytes > unreadBytesMax) {
                 schedule();

@@ -63,6 +63,7 @@ final class IncomingStream {
         while (!in.isAtEnd()) {
             partial.add(in.slice(in.count(UPDATE_BYTES_MAX - partialBytes)));
             partialBytes += partial.getLast().length();
+            // The flag after each piece says whether the update ends there.
             if (in.u8() == 0) {
                 continue;
             }

@@ -84,6 +84,8 @@ public final class Mailbox {
         while (written < until && bytesLeft > 0) {
             Push first = ready.element();
             if (offset == 0) {
+                // A push is encoded once for all subscribers. Only its first byte depends on the protocol of the
+                // connection.
                 sink.put(protocol == RespVersion.RESP3 ? '>' : '*');
                 offset++;
                 bytesLeft--;
@@ -111,6 +113,7 @@ public final class Mailbox {
     }
 
     void discard() {
+        // Move the held messages to the queue, so that they are released too.
         confirm(List.of());
         while (!ready.isEmpty()) {
             removeFirst();

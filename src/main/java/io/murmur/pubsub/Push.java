@@ -67,6 +67,7 @@ final class Push {
 
     /// Adds a reference from a mailbox. Returns the additional memory in use.
     long retain() {
+        // The shared bytes count only for the first reference.
         return ENTRY_WEIGHT + (holders++ == 0 ? weight() : 0);
     }
 

@@ -32,6 +32,7 @@ final class RemoteBroker {
     /// sent.
     private static final int RESEND_TICKS = 2;
 
+    /// A future that completes once the other node has applied `updates` updates.
     private record Waiter(long updates, int messages, CompletableFuture<Boolean> done) {}
 
     private final long ownBoot;
@@ -139,15 +140,18 @@ final class RemoteBroker {
             Consumer<Value> relayed) {
         hasReceivedFrame = true;
         owesReceipt |= frame.wantsReceipt();
+        // A frame from a mute process shows that it responds again.
         if (isReachable && outgoing == null) {
             open();
         }
         if (outgoing != null && frame.receipt().boot() == ownBoot && outgoing.acknowledge(frame.receipt())) {
             idleTicks = 0;
         }
+        // A higher stream number means that the sender has started over. The new stream repeats all its topics.
         if (frame.stream() > incoming.number()) {
             incoming = new IncomingStream(boot, frame.stream());
         }
+        // Stream number 0 marks a frame that carries only a receipt.
         boolean continues = frame.stream() != 0 && frame.stream() == incoming.number();
         if (continues) {
             incoming.take(frame.sequence(), frame.segment(), messages, settings, relayed);

@@ -75,6 +75,7 @@ public final class Subscriber {
                 () -> fanOut.inOrder(() -> {
                     fanOut.join(this, added);
                     isReset = false;
+                    // Hold back messages until the confirmations are in the mailbox.
                     mailbox.hold();
                 }));
         List<Reply> confirmations = new ArrayList<>();
@@ -114,6 +115,7 @@ public final class Subscriber {
     }
 
     private Reply confirmation(Topic.Kind kind, String word, Reply name) {
+        // As in Redis, shard channels are counted apart from channels and patterns.
         int left =
                 kind == Topic.Kind.SHARD_CHANNEL ? count(kind) : count(Topic.Kind.CHANNEL) + count(Topic.Kind.PATTERN);
         return Reply.array(kind.word(word), name, Reply.number(left));

@@ -27,6 +27,7 @@ final class TopicCounts {
     }
 
     void set(Topic topic, int count) {
+        // The number of topics changes only if the count goes from zero to positive, or back.
         sizes.merge(topic.kind(), Integer.signum(count) - Integer.signum(of(topic)), Integer::sum);
         if (count == 0) {
             counts.remove(topic);
