@@ -8,8 +8,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks the time up to which this node has received the changes of all other members. Uses only this node's
-/// monotonic clock. Not thread-safe.
+/// Tracks the time up to which this node has received the changes of all other members. This node sends each member
+/// *probes* with the current time. A member's reply follows all its earlier changes, so it proves that they have
+/// arrived.
+///
+/// Uses only this node's monotonic clock. Not thread-safe.
 final class Coverage {
 
     private static final class Source {

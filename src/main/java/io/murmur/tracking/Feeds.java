@@ -40,6 +40,7 @@ final class Feeds {
         return feeds.isEmpty();
     }
 
+    /// Replies to a probe, and starts or prolongs the feed to its sender.
     void answer(NodeId from, TrackingMessage.Probe probe, Now now) {
         Feed feed = feeds.computeIfAbsent(from, _ -> new Feed(lastFirst += NUMBERS_PER_FEED));
         feed.endNanos = now.nanosAfterMillis(LIFE_MILLIS);

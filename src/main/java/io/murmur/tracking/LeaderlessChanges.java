@@ -53,6 +53,7 @@ public final class LeaderlessChanges {
                 return 0;
             }
         }
+        // A null element stands for the whole value of the key, which competes with every value that was kept.
         boolean competes =
                 written.contains(null) ? !kept.isEmpty() : kept.stream().anyMatch(written::contains);
         return operation == null || competes ? 0 : writerOf(operation);

@@ -30,6 +30,7 @@ final class PrefixTable {
 
     void remove(Reader reader) {
         for (Value prefix : reader.options().prefixes()) {
+            // Returning null removes an entry that has become empty.
             byLength.computeIfPresent(prefix.length(), (_, prefixes) -> {
                 prefixes.computeIfPresent(
                         prefix, (_, readers) -> readers.remove(reader) && readers.isEmpty() ? null : readers);

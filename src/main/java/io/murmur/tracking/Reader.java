@@ -111,6 +111,7 @@ public final class Reader {
     /// @param name the key's name, or null for all keys
     void invalidate(@Nullable Value name) {
         Outlet to = outlet;
+        // In broadcast mode, the client must not learn the names of keys that its user may not read.
         if (to == null || (name != null && isBroadcast() && !to.mayRead().test(name))) {
             return;
         }

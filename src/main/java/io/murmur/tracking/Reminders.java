@@ -20,6 +20,7 @@ final class Reminders {
     private final SequencedMap<Reminder, Long> dueNanos = new LinkedHashMap<>();
 
     void add(Reader reader, Value name, Now now) {
+        // `putLast` moves an existing entry to the end, so the map stays ordered by due time.
         dueNanos.putLast(new Reminder(reader, name), now.nanosAfterMillis(DELAY_MILLIS));
     }
 

@@ -16,7 +16,7 @@ public final class TrackedKey {
     /// The number of reads whose replies are not written yet.
     int openReads;
 
-    /// Whether the watch was removed from the [TrackingTable], usually because the key has changed.
+    /// Whether this entry was removed from the [TrackingTable], usually because the key has changed.
     boolean hasEnded;
 
     TrackedKey(Value name) {

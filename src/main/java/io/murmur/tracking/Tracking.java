@@ -22,12 +22,13 @@ import org.slf4j.LoggerFactory;
 ///
 /// The node has two roles:
 ///
-/// - As a *source*, it sends the changes of its replicas to the nodes that probe it ([Feeds]).
+/// - As a *source*, it sends the changes of its replicas to the nodes that probe it ([Feeds]). A *probe* is a
+///   periodic request for those changes.
 /// - While it has tracking clients, it probes all other members, and matches all changes against the keys that its
 ///   clients have read.
 ///
-/// To *reset* the clients is to make them drop their whole caches. The node does this when a feed has a gap, and once
-/// a second while a member does not reply.
+/// To *reset* the clients is to make them drop their whole caches. The node does this when a member's numbered
+/// messages have a gap, and once a second while a member does not reply.
 public final class Tracking {
 
     private static final Logger LOG = LoggerFactory.getLogger(Tracking.class);
@@ -307,6 +308,7 @@ public final class Tracking {
             if (!watch.hasEnded) {
                 watches.endRead(watch, reader.isBroadcast() || reader.hasStopped() ? null : reader);
             } else if (safeguards.has(Safeguard.INVALIDATE_AFTER_REPLY)) {
+                // The key changed while the read was in progress, so the reply may already be stale.
                 invalidateAndRemind(reader, watch.name);
             }
         }
@@ -339,10 +341,13 @@ public final class Tracking {
         if (isActive) {
             host.schedule(this::tick, TICK_MILLIS);
         }
+        // If the timer stops now, announce all remaining expiries early, because no later tick would.
         announceExpired(isActive ? now.wallMillis() : Long.MAX_VALUE);
         if (started != null) {
             endStart(now);
             long staleNanos = now.nanosAfterMillis(-STALE_MILLIS_MAX);
+            // Reset unless the clients were reset within the staleness bound, or all older changes are known to have
+            // arrived.
             if (resetNanos - staleNanos <= 0
                     && !coverage.reaches(staleNanos)
                     && safeguards.has(Safeguard.RESET_WHILE_SILENT)) {

@@ -41,6 +41,7 @@ final class TrackingTable {
             watch = new TrackedKey(name);
             keyBytes += KEY_WEIGHT + name.length();
         }
+        // Move the key to the end, where the most recently read keys are.
         watches.putLast(watch.name, watch);
         watch.openReads++;
         return watch;
