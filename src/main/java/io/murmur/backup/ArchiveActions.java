@@ -36,6 +36,7 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
             try {
                 table.row(row(archive.manifest(name)));
             } catch (DamagedFile damaged) {
+                // Continue, so that one damaged manifest does not hide the other backups.
                 table.row(List.of(name, "damaged"));
                 damage.add(damaged.getMessage());
             }
@@ -81,6 +82,7 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
         }
     }
 
+    /// Reads one backup, prints the result, and returns whether the backup is intact.
     private boolean isIntact(String name) throws IOException {
         try {
             Manifest backup = archive.find(name);

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Backs up a running cluster. [#make] reads the cluster with a [ClusterReader] and writes the data to an [Archive].
 ///
-/// Each instance passes either the keys or the fences from the reader to the [BackupWriter]. A fence is the highest
-/// fencing token that a key has seen. Not thread-safe.
+/// A backup uses two instances of this class. One passes the keys from the reader to the [BackupWriter], and the
+/// other passes the fences. A fence is the highest fencing token that a key has seen. Not thread-safe.
 public final class OnlineBackup implements KeySink {
 
     private final BackupWriter writer;
@@ -38,11 +38,14 @@ public final class OnlineBackup implements KeySink {
             // Users and scripts are quick to read. Reading them first reveals a missing permission at once.
             List<String> users = cluster.users();
             List<String> scripts = cluster.scripts();
+            // The first sink receives the keys, and the second receives the fences.
             cluster.read(new OnlineBackup(writer, false), new OnlineBackup(writer, true));
             List<ClusterState.Namespace> namespaces = cluster.layout().namespaces().stream()
                     .map(space -> new ClusterState.Namespace(
                             space.name(),
                             space.setting("protocol"),
+                            // The arguments with which a restore can create the namespace: its name, then its
+                            // settings.
                             Stream.concat(Stream.of(space.name()), space.settings().stream())
                                     .toList()))
                     .toList();

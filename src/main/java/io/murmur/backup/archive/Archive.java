@@ -19,9 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The collection of backups in one target, which is a directory or an S3 bucket. This class lists, reads, starts and
 /// prunes backups. Commands obtain it from [ArchiveOpener].
+///
+/// An archive has three main kinds of files. *Chunks* hold keys and values, and are shared between backups. Each
+/// backup has one *manifest*, which lists its chunks. One *descriptor* marks the target as an archive.
 public final class Archive implements AutoCloseable {
 
     private static final String MANIFESTS = "backups/";
+    /// Matches the name of a backup, such as `20260131T120000Z-3fa9`.
     private static final Pattern NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{4}");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -48,6 +52,7 @@ public final class Archive implements AutoCloseable {
     public static Archive open(Store store, @Nullable ArchiveKey key, boolean create) throws IOException {
         Archive archive = new Archive(store, key);
         if (!Descriptor.check(store, key)) {
+            // There is no descriptor. If there are backups, it was lost. Otherwise the target is not an archive yet.
             if (!archive.names().isEmpty()) {
                 throw new DamagedFile(
                         store.locate(Descriptor.NAME),
@@ -99,6 +104,7 @@ public final class Archive implements AutoCloseable {
         }
     }
 
+    /// Waits until no prune is running, or fails after [#PRUNE_WAIT_MAX].
     void awaitPrunes(Lease lease) throws IOException {
         long deadline = System.nanoTime() + PRUNE_WAIT_MAX.toNanos();
         try {
@@ -160,6 +166,7 @@ public final class Archive implements AutoCloseable {
         while (reader.next() != null) {
             keys++;
         }
+        // Fences are stored like keys, so the loop has counted them too.
         return keys - manifest.fences();
     }
 

@@ -49,6 +49,7 @@ final class ArchiveKey {
         }
         byte[] stored;
         try (InputStream in = Files.newInputStream(file)) {
+            // The extra byte reveals a file that is too long.
             stored = in.readNBytes(SECRET_BYTES_MAX + 1);
         }
         byte[] secret = normalized(stored);
@@ -66,6 +67,7 @@ final class ArchiveKey {
     /// Normalizes a key that consists of ASCII text, so that the encoding of the file, its line endings and
     /// surrounding spaces do not matter. Returns any other key unchanged.
     private static byte[] normalized(byte[] stored) {
+        // Try each encoding, and use the first one that yields printable ASCII.
         return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)
                 .map(charset -> ByteOrderMark.removeAll(new String(stored, charset))
                         .replace("\r\n", "\n")
@@ -104,6 +106,7 @@ final class ArchiveKey {
     byte[] encrypt(String name, byte[] plain) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
+        // The result consists of the nonce, the ciphertext and the authentication tag. Start with the nonce.
         byte[] sealed = Arrays.copyOf(nonce, NONCE_BYTES + plain.length + TAG_BYTES);
         try {
             cipher(Cipher.ENCRYPT_MODE, name, sealed).doFinal(plain, 0, plain.length, sealed, NONCE_BYTES);
@@ -128,6 +131,7 @@ final class ArchiveKey {
         }
     }
 
+    /// Returns a cipher that takes its nonce from the first bytes of `sealed`.
     private Cipher cipher(int mode, String name, byte[] sealed) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, contentKey, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, sealed, 0, NONCE_BYTES));

@@ -110,6 +110,7 @@ public final class ArchiveOpener {
         Path authorities = settings.authorities();
         SSLContext tls = authorities == null
                 ? null
+                // The client only verifies the server, so it has no certificate or private key of its own.
                 : Certificates.read(new TlsFiles(null, null, authorities)).context();
         S3Credentials credentials = S3Credentials.find(settings.credentialsFile(), environment);
         return new S3Store(location, chosenRegion, credentials, tls, S3Store.Retries.DEFAULT);

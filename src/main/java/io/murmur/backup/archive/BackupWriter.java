@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// of a namespace. Not thread-safe.
 ///
 /// Backups are incremental. Each part is compared with the same part of the cluster's previous backup, and only the
-/// differences are uploaded.
+/// differences are uploaded. They form a new *layer* on top of that part's existing layers.
 ///
 /// The writer periodically saves its progress in the target. If the backup is interrupted, the next backup compares
 /// with the saved progress, and so reuses the data that was already uploaded.
@@ -29,8 +29,8 @@ public final class BackupWriter implements AutoCloseable {
 
     private static final Duration PROGRESS_SAVE_INTERVAL = Duration.ofSeconds(10);
 
-    /// A backup rewrites one out of this many parts in full. Taking turns limits the number of layers without
-    /// making any single backup large.
+    /// The number of backups after which it is a part's turn again to be rewritten as a single layer. The parts
+    /// take turns, which limits the number of layers without making any single backup large.
     private static final int REWRITE_CYCLE = 16;
 
     /// A part with at most this many layers skips its turn in the [#REWRITE_CYCLE].
@@ -59,6 +59,7 @@ public final class BackupWriter implements AutoCloseable {
         this.uploads = new Uploads(files);
         Manifest previous = archive.newestOf(clusterId);
         this.sequence = previous == null ? 1 : previous.sequence() + 1;
+        // The saved progress comes second, so its parts replace those of the previous backup.
         Stream.of(previous, readSavedProgress())
                 .filter(Objects::nonNull)
                 .filter(manifest -> manifest.clusterId().equals(clusterId))
@@ -130,7 +131,7 @@ public final class BackupWriter implements AutoCloseable {
         long currentBytes = part.bytes() + part.keys() * LayerEntry.OVERHEAD_BYTES;
         long outdatedBytes = layers.stream().mapToLong(Manifest.Layer::bytes).sum() - currentBytes;
         boolean isDue = layers.size() > LAYERS_ALWAYS_KEPT && (sequence + partId.partition()) % REWRITE_CYCLE == 0;
-        // Interrupted backups add layers without advancing the sequence.
+        // Interrupted backups add layers without advancing the sequence, so a part's turn may never come.
         boolean isDeep = layers.size() > LAYERS_ALWAYS_KEPT + REWRITE_CYCLE;
         return isDue || isDeep || outdatedBytes > currentBytes / 2 ? List.of() : layers;
     }
@@ -158,6 +159,7 @@ public final class BackupWriter implements AutoCloseable {
         if (draft.fences() > 0) {
             Descriptor.allowFences(files.store(), files.key());
         }
+        // The uploaded bytes include the manifest itself. The draft is sealed only to measure that size.
         Manifest manifest =
                 manifest(name, state, uploads.bytes() + files.seal(file, ManifestFormat.encode(draft)).length);
         files.store().delete(UNFINISHED);

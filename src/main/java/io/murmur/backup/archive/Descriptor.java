@@ -9,7 +9,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the descriptor: a short text file that marks a target as an archive. The file states the format
-/// version, and whether the archive is encrypted.
+/// version, and whether the archive is encrypted:
+///
+/// ```
+/// Murmur backups, format 1
+/// not encrypted
+/// ```
 final class Descriptor {
 
     static final String NAME = "murmur-backups";
@@ -18,8 +23,9 @@ final class Descriptor {
     private static final String PLAIN = "not encrypted\n";
     private static final String ENCRYPTED = "encrypted, key check ";
 
-    /// The format version of an archive in which a backup has fences. Earlier releases reject this version, which
-    /// keeps them from restoring such a backup without its fences.
+    /// The format version of an archive in which a backup has fences (the highest fencing token that each key has
+    /// seen). Earlier releases reject this version, which keeps them from restoring such a backup without its
+    /// fences.
     private static final int FORMAT_WITH_FENCES = 2;
 
     private Descriptor() {}
@@ -68,6 +74,7 @@ final class Descriptor {
         } else if (!found.matches(ENCRYPTED + "[0-9a-f]{64}\n")) {
             throw new DamagedFile(store.locate(NAME), "is truncated or was changed");
         }
+        // The archive is encrypted, and the key is missing or wrong.
         throw new IOException(store.locate("")
                 + (key == null
                         ? " is encrypted; name its key with --key-file"

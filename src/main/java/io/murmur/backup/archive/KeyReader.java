@@ -31,6 +31,7 @@ public final class KeyReader {
     /// @throws DamagedFile if a chunk is missing or damaged
     public @Nullable DumpedKey next() throws IOException {
         while (finishedParts < parts.size()) {
+            // Open the next few parts. A new reader immediately starts to download its first chunks.
             while (openParts.size() < Math.min(OPEN_PARTS_MAX, parts.size() - finishedParts)) {
                 openParts.add(new PartReader(
                         files, parts.get(finishedParts + openParts.size()).layers()));
@@ -42,6 +43,7 @@ public final class KeyReader {
             } else if (keysReadFromPart != parts.get(finishedParts).keys()) {
                 throw files.damaged(manifestFile, "has a key count that does not match its chunks");
             }
+            // The first open part is exhausted. Continue with the next part.
             openParts.removeFirst();
             finishedParts++;
             keysReadFromPart = 0;

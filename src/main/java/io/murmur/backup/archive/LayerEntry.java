@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param content the value and expiry time; null if the key was deleted after the older layers were written
 record LayerEntry(Key key, @Nullable DumpedKey content) {
 
-    /// The size of an entry without siblings, not counting its key and payload.
+    /// The size of an entry without siblings, not counting its key and payload: the kind, the expiry time, two
+    /// lengths and the number of siblings.
     static final int OVERHEAD_BYTES = 1 + Long.BYTES + 3 * Integer.BYTES;
 
     private static final int DELETED = 0;
@@ -65,6 +66,7 @@ record LayerEntry(Key key, @Nullable DumpedKey content) {
 
     private static byte[] read(DataInputStream in) throws IOException {
         int length = in.readInt();
+        // A negative length reads nothing, and then fails the comparison below.
         byte[] bytes = in.readNBytes(Math.max(0, length));
         if (bytes.length != length) {
             throw new EOFException();

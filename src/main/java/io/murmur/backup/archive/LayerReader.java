@@ -48,10 +48,12 @@ final class LayerReader {
         return files.damaged(SealedFiles.chunkFile(chunks.get(openedChunks - 1)), problem);
     }
 
+    /// Starts to download the chunk at `index`. Returns null if the layer has no such chunk.
     private @Nullable Transfer<byte[]> fetch(int index) {
         return index < chunks.size() ? new Transfer<>(() -> files.readChunk(chunks.get(index))) : null;
     }
 
+    /// Moves to the next chunk if the current chunk is exhausted. Returns false at the end of the layer.
     private boolean hasBytes() throws IOException {
         while (!chunk.hasRemaining() && nextChunk != null) {
             chunk = ByteBuffer.wrap(nextChunk.await());

@@ -28,8 +28,8 @@ final class LayerWriter {
         entry.writeTo(entries);
     }
 
-    /// Uploads the current chunk, and returns the layers in `below` followed by a layer with all entries added so
-    /// far. If no entry was added, returns only `below`.
+    /// Uploads the current chunk, and returns `baseLayers` followed by a layer with all entries added so far. If no
+    /// entry was added, returns only `baseLayers`.
     List<Manifest.Layer> flushOnto(List<Manifest.Layer> below) throws IOException {
         if (chunk.size() > 0) {
             uploadChunk();

@@ -43,6 +43,7 @@ final class Lease implements AutoCloseable {
     private final String name;
     private final Thread renewer;
     private final Thread shutdownHook = new Thread(this::releaseWithTimeout, "backup-lease-release");
+    /// Actions hold the read lock, and the release takes the write lock. The lock also guards [#isReleased].
     private final ReadWriteLock releaseLock = new ReentrantReadWriteLock();
     private boolean isReleased;
     private volatile Instant renewedAt = Instant.now();
@@ -98,6 +99,7 @@ final class Lease implements AutoCloseable {
         Instant began = Instant.now();
         try {
             write();
+            // A late renewal does not count, because a prune may have run in the gap.
             if (isUnbroken()) {
                 renewedAt = began;
             }
@@ -136,6 +138,7 @@ final class Lease implements AutoCloseable {
                 .modified()
                 .minus(LIFETIME);
         return all.stream()
+                // A lease has expired if it is too old, or if its process is known to have exited.
                 .filter(file -> (file.modified().isBefore(oldest) || LeaseHolder.hasEnded(file.name())) == expired)
                 .map(Store.FileInfo::name)
                 .toList();

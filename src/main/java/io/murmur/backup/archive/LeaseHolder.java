@@ -48,6 +48,8 @@ final class LeaseHolder {
                     + Files.readString(Path.of("/proc/sys/kernel/hostname"))
                     + Files.readSymbolicLink(self.resolve("ns/pid"))
                     + Files.getOwner(self);
+            // If `/proc` belongs to another PID namespace, it shows this process under another id, and cannot be
+            // trusted.
             boolean showsOwnNamespace = Files.readSymbolicLink(self).toString().equals(Long.toString(OWN_PID));
             return showsOwnNamespace
                     ? UUID.nameUUIDFromBytes(scope.getBytes(StandardCharsets.UTF_8))

@@ -6,6 +6,10 @@ import java.util.stream.Stream;
 
 /// The description of one backup. It lists all chunks that a restore needs.
 ///
+/// A backup consists of [Part]s, a part consists of [Layer]s, and a layer is stored in chunk files. Besides keys, a
+/// backup holds *fences*: the highest fencing token that each key has seen. Fences are stored like keys, in parts of
+/// their own.
+///
 /// @param name the name of the backup. It is unique in the archive, and later backups have names that sort later.
 /// @param sequence the sequence number of the cluster's previous backup plus one, or 1 for the first backup
 /// @param uploadedBytes the number of bytes that this backup added to the target, after compression
@@ -17,8 +21,9 @@ public record Manifest(
     /// no colon.
     private static final String FENCES_SUFFIX = ":fences";
 
-    /// The keys of one partition of a namespace, or the [fences][Manifest#fencesOf] of that partition.
+    /// The keys of one partition of a namespace, or the fences of that partition.
     ///
+    /// @param keys the number of keys or fences
     /// @param bytes the size of the keys and values, before compression
     /// @param layers the layers, oldest first. An entry overrides all entries for the same key in older layers.
     public record Part(String namespace, int partition, long keys, long bytes, List<Layer> layers) {

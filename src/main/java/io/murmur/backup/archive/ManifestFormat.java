@@ -16,6 +16,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Encodes and decodes a [Manifest]. `src/docs/formats.md` describes the format.
+///
+/// The helper methods come in pairs of the same name: one writes to a [BytesWriter], and the other reads from a
+/// [BytesReader].
 final class ManifestFormat {
 
     private static final int HASH_BYTES = 32;
@@ -39,6 +42,7 @@ final class ManifestFormat {
             String clusterId = text(in);
             long sequence = in.varint();
             long uploadedBytes = in.i64();
+            // Java evaluates arguments from left to right, so each call reads the next field.
             Manifest manifest =
                     new Manifest(backup, clusterId, sequence, state(in), uploadedBytes, list(in, ManifestFormat::part));
             in.expectEnd();
@@ -83,6 +87,7 @@ final class ManifestFormat {
     }
 
     private static Manifest.Part part(BytesReader in) {
+        // The fields are the namespace, the partition, the number of keys, their size, and the layers.
         return new Manifest.Part(
                 text(in), in.count(Integer.MAX_VALUE), in.varint(), in.varint(), list(in, ManifestFormat::layer));
     }
@@ -106,6 +111,7 @@ final class ManifestFormat {
 
     private static <T> List<T> list(BytesReader in, Function<BytesReader, T> reader) {
         List<T> elements = new ArrayList<>();
+        // Each element takes at least one byte, so a valid count cannot exceed the remaining bytes.
         for (int left = in.count(in.remaining()); left > 0; left--) {
             elements.add(reader.apply(in));
         }

@@ -32,12 +32,14 @@ final class PartReader {
     @Nullable
     DumpedKey next() throws IOException {
         LayerEntry entry = nextEntry();
+        // An entry without content is a deletion, and is skipped.
         while (entry != null && entry.content() == null) {
             entry = nextEntry();
         }
         return entry == null ? null : entry.content();
     }
 
+    /// Returns the entry with the lowest key among all layers, which may be a deletion. Returns null at the end.
     private @Nullable LayerEntry nextEntry() throws IOException {
         for (LayerReader layer : consumed) {
             layer.advance();
@@ -54,6 +56,7 @@ final class PartReader {
                 lowest = entry;
                 consumed.clear();
             }
+            // For an equal key, the newer layer came first and stays the winner. The older entry is consumed with it.
             if (order <= 0) {
                 consumed.add(layer);
             }

@@ -43,6 +43,7 @@ final class PartWriter {
         if (lastKey != null && lastKey.compareTo(key) >= 0) {
             throw new IllegalArgumentException("the keys of a part must ascend, but " + key + " follows " + lastKey);
         }
+        // Write the key only if it is new or differs from the previous backup.
         if (!dumped.equals(skipTo(key))) {
             layer.add(new LayerEntry(key, dumped));
         }
@@ -70,6 +71,7 @@ final class PartWriter {
 
     Manifest.Part finish(String namespace, int partition) throws IOException {
         if (keys == 0) {
+            // An empty part needs no layers at all, so there is no need to write deletions.
             return new Manifest.Part(namespace, partition, 0, 0, List.of());
         }
         skipTo(null);
@@ -98,6 +100,7 @@ final class PartWriter {
     /// hold these keys were already read successfully.
     private void rewriteInFull() throws IOException {
         List<Manifest.Layer> soFar = layer.flushOnto(baseLayers);
+        // The keys are read back from the target below, so their chunks must have arrived.
         uploads.awaitAll();
         baseLayers = List.of();
         previousKeys = new PartReader(files, baseLayers);

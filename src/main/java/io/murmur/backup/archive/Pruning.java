@@ -41,6 +41,7 @@ public final class Pruning {
         this.lease = lease;
     }
 
+    /// Prunes the archive, keeping the newest `keep` backups of each cluster.
     Result run(int keep) throws IOException {
         // Check the leases before listing the backups. In the opposite order, a backup could complete between the two
         // steps, and neither step would see it.
@@ -57,6 +58,7 @@ public final class Pruning {
             Manifest manifest = manifest(name);
             boolean isNewestWithKeys =
                     manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
+            // The loop goes from new to old, so the count is this backup's rank in its cluster: 1 for the newest.
             if (seenByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !isNewestWithKeys) {
                 old.addFirst(name);
                 prunedClusters.add(manifest.clusterId());
@@ -65,6 +67,7 @@ public final class Pruning {
             }
         }
         List<Store.FileInfo> unused = findUnusedChunks(needed);
+        // Before a cluster loses a backup, check that its newest backup with keys can be restored.
         newestWithKeys.keySet().retainAll(prunedClusters);
         for (Manifest newest : newestWithKeys.values()) {
             requireIntact(newest);
@@ -126,6 +129,7 @@ public final class Pruning {
             }
             List<String> batch = names.subList(from, Math.min(names.size(), from + PARALLEL_DELETES));
             lease.whileHeld(() -> {
+                // `toList` starts all deletions of the batch before the loop waits for the first.
                 for (Transfer<String> deletion :
                         batch.stream().map(this::startDeleting).toList()) {
                     deletion.await();

@@ -29,10 +29,12 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
     static final String CHUNKS = "chunks/";
 
     private static final byte[] MAGIC = "MURMURAR".getBytes(StandardCharsets.US_ASCII);
+    /// The size of the header: the magic bytes, the format version, the length of the body, and its CRC32C.
     private static final int HEADER_BYTES = MAGIC.length + 1 + 2 * Integer.BYTES;
     private static final int CONTENT_BYTES_MAX = 1 << 30;
     private static final int BUFFER_BYTES = 1 << 16;
 
+    /// Returns the file name of a chunk, such as `chunks/3f/3fa9...`.
     static String chunkFile(String hash) {
         return CHUNKS + hash.substring(0, 2) + "/" + hash;
     }
@@ -102,6 +104,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
     }
 
     private byte[] bodyOf(String name, byte[] file) throws IOException {
+        // Compare only the bytes that exist, so that a file that ends inside the magic counts as truncated.
         int compared = Math.min(file.length, MAGIC.length);
         if (!Arrays.equals(file, 0, compared, MAGIC, 0, compared)) {
             throw damaged(name, "is not a file of a Murmur backup");

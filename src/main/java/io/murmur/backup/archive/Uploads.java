@@ -26,8 +26,10 @@ final class Uploads {
         return hash;
     }
 
+    /// Uploads a chunk unless the target has an intact copy. Returns the number of bytes uploaded.
     private int store(String hash, byte[] content) throws IOException {
         try {
+            // The content is not needed. The read only tests for an intact copy, and throws if there is none.
             files.readChunk(hash);
             return 0;
         } catch (DamagedFile missingOrDamaged) {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /// Sends the subcommands of `KV.BACKUP` to the cluster.
 record BackupCalls(TargetSession session) {
 
-    /// Thrown when a Raft leader no longer has the requested consistent cut (see [CutStep]). The caller must make a
-    /// new cut.
+    /// Thrown when a Raft leader no longer has the requested consistent cut, which is the frozen state that a
+    /// backup reads (see [CutStep]). The caller must make a new cut.
     static final class CutLost extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
@@ -44,6 +44,7 @@ record BackupCalls(TargetSession session) {
     }
 
     private static TargetCommand commandOf(Object... words) {
+        // The 0 is the database number.
         return new TargetCommand(
                 0,
                 Words.requestOf(

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Reads all keys of a running cluster, one namespace after the other, for a backup or an export. The result includes
-/// every write that was acknowledged before [#read] was called.
+/// every write that was acknowledged before [#read] was called. For a backup, it also reads the *fences*: the highest
+/// fencing token that each key has seen.
 ///
 /// [CutReader] reads `raft` namespaces, and [PagedReader] reads all other namespaces. Not thread-safe.
 public final class ClusterReader implements AutoCloseable {
@@ -75,8 +76,9 @@ public final class ClusterReader implements AutoCloseable {
 
     /// Reads all keys into `sink`.
     public void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        // Drain all namespaces before reading any. Otherwise a coordinator that fails during the backup could block
-        // it with a transaction that started later.
+        // Drain all namespaces before reading any: wait until their acknowledged transactions are applied. If this
+        // happened later, the wait would include transactions that started during the backup, and a failed
+        // coordinator could block it.
         for (Layout.Namespace space : layout.namespaces()) {
             if (space.isRaft()) {
                 new CutReader(calls, space, space.groups(), throttle).drain();
@@ -94,6 +96,7 @@ public final class ClusterReader implements AutoCloseable {
         if (fences != null) {
             updateTokens(fences);
         }
+        // If a plan has changed the namespaces during the read, keys may have been missed.
         if (!Layout.of(calls.send("LAYOUT")).namespaces().equals(layout.namespaces())) {
             throw new CommandFailed(
                     ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
@@ -127,8 +130,9 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
-    /// Reads a `raft` namespace. If it has no transactions across groups, each group gets its own cut, so that a
-    /// change of leader causes only that group to be read again.
+    /// Reads a `raft` namespace as consistent cuts, which contain each transaction completely or not at all. If the
+    /// namespace has no transactions across groups, each group gets its own cut, so that a change of leader causes
+    /// only that group to be read again.
     private void readRaft(Layout.Namespace space, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
         List<List<Long>> cuts = space.setting("commit").equals(CommitProtocol.OFF.word())

@@ -84,6 +84,7 @@ final class CutReader {
         }
     }
 
+    /// Freezes the state of all groups, and returns the frozen state of each group in the order of [#groups].
     private List<FrozenGroup> freeze() throws CommandFailed, InterruptedException {
         // Wait until every group has a leader. Otherwise HOLD would delay commits for the length of an election.
         ask(groups, CutStep.KEEP);
@@ -96,9 +97,11 @@ final class CutReader {
                 .toList();
         List<Value> commits = FrozenGroup.commitsOf(frozen);
         for (int i = 0; i < groups.size(); i++) {
+            // Each hold has a random mark. Another mark means that the hold did not last until the freeze.
             if (!marks.get(i).equals(Reply.number(frozen.get(i).mark()))) {
                 throw new BackupCalls.CutLost();
             } else if (commits.get(i).length() > 0) {
+                // Complete the transactions that are prepared in this group, but already committed in another group.
                 askOne(groups.get(i), CutStep.COMMIT, commits.get(i).bytes());
             }
         }
@@ -110,6 +113,7 @@ final class CutReader {
         int part = space.groups().indexOf(group);
         sink.beginPart(space.name(), part);
         Reply page = ask(List.of(group), CutStep.PAGE).getFirst();
+        // A page consists of its last key and its encoded rows. After the last page, the reply is not an array.
         while (page instanceof Reply.Array(var fields)) {
             addRows(group, wallMillis, new BytesReader(BackupCalls.bytesOf(fields.get(1))), sink);
             Key last = Key.ofOwned(BackupCalls.bytesOf(fields.getFirst()));
@@ -119,6 +123,7 @@ final class CutReader {
         sink.endPart();
     }
 
+    /// Passes the keys of one page to the sink.
     private void addRows(long group, long wallMillis, BytesReader in, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
         Map<Key, Item> rows = new HashMap<>();
@@ -127,6 +132,8 @@ final class CutReader {
             Item item = Item.readFrom(in);
             rows.put(key, item);
             if (HiddenKeys.isHidden(key)) {
+                // A hidden row holds a piece of a value or internal data, and is not a key. It stays in `rows`, in
+                // case the next key needs it.
                 continue;
             }
             if (!item.hasEndedAt(wallMillis)) {
@@ -162,6 +169,8 @@ final class CutReader {
                     .toList();
             for (int at = 0; at < level.size(); at++) {
                 if (!rows.containsKey(level.get(at))) {
+                    // A reply may hold only some of the rows. The loop then sends another request at the first
+                    // missing row.
                     fetch(group, level.subList(at, Math.min(level.size(), at + ROWS_PER_REQUEST)), rows);
                 }
             }

@@ -53,6 +53,7 @@ final class FenceReader {
             while (!in.isAtEnd()) {
                 add(new Fence(Key.ofOwned(in.bytes()), Pages.numberIn(Item.readFrom(in))));
             }
+            // The keys of this part are already read, so the progress line shows the part as complete.
             throttle.beforePage(space.name(), part + 1, space.groups().size(), 0);
             page = cut.page(BackupCalls.bytesOf(fields.getFirst()));
         }
@@ -87,6 +88,7 @@ final class FenceReader {
     /// @param keepsFences whether to pass the fences to the sink
     private long scanPaxosGroup(Layout.Namespace space, long group, boolean keepsFences)
             throws IOException, CommandFailed, InterruptedException {
+        // A page consists of its last key (nil at the end), the last issued token, and the fences.
         List<Reply> page = Words.elements(calls.send("FENCES", group));
         long last = Words.number(page.get(1), 0);
         while (page.getFirst() instanceof Reply.Bulk after) {
@@ -94,6 +96,7 @@ final class FenceReader {
                 List<Reply> fields = Words.elements(fence);
                 add(new Fence(Key.ofOwned(BackupCalls.bytesOf(fields.getFirst())), Words.number(fields.getLast(), 0)));
             }
+            // Part 1 of 1 shows as 100 %, because the keys of the namespace are already read.
             throttle.beforePage(space.name(), 1, 1, 0);
             page = Words.elements(calls.send("FENCES", group, after.bytes()));
             last = Math.max(last, Words.number(page.get(1), 0));

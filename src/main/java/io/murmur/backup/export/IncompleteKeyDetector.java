@@ -6,8 +6,8 @@ import io.murmur.encoding.rdb.DumpedKey;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Passes keys on to another [KeySink], and counts those that a restore or an import has loaded only in part. Such keys
-/// have a [LoadingMark] as their expiry time. Not thread-safe.
+/// Passes keys on to another [KeySink], and counts those that a restore or an import has loaded only in part. Such
+/// keys have a special expiry time in the distant future, the [LoadingMark]. Not thread-safe.
 final class IncompleteKeyDetector implements KeySink {
 
     private final KeySink sink;

@@ -7,10 +7,12 @@ import java.io.IOException;
 /// namespace.
 public interface KeySink {
 
-    /// Sets the position to which [#rewind] returns. The parts that follow belong to one consistent cut.
+    /// Sets the position to which [#rewind] returns. The parts that follow belong to one consistent cut, which is a
+    /// frozen state of one or more Raft groups.
     void mark() throws IOException;
 
-    /// Discards the parts since the last [#mark]. Their cut was lost, so the reader sends them again.
+    /// Discards the parts since the last [#mark]. A leader has lost their cut, for example in an election, so the
+    /// reader sends them again.
     void rewind() throws IOException;
 
     /// Starts a part. The keys up to [#endPart] belong to it.

@@ -32,6 +32,8 @@ public record Layout(
         }
     }
 
+    /// Parses the reply. Its fields are in the order of this record's components, and so are the fields of each
+    /// namespace.
     public static Layout of(Reply reply) {
         List<Reply> fields = Words.elements(reply);
         return new Layout(
@@ -49,6 +51,7 @@ public record Layout(
                                         .map(group -> Words.number(group, 0))
                                         .toList()))
                         .toList(),
+                // Nodes of earlier releases do not send the fifth field.
                 fields.size() > 4 && Words.number(fields.get(4), 0) == 1);
     }
 }

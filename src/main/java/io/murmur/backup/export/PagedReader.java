@@ -64,6 +64,7 @@ final class PagedReader {
             // Start each part with the full quorum. An unreachable node may have returned, or may have no replica of
             // this part.
             skippedReplicas = skippableReplicas;
+            // The cursor is the key hash at which the next page starts. After the last page, it is not an integer.
             for (Reply from = Replies.ZERO; from instanceof Reply.Int(var hash); ) {
                 throttle.beforePage(space.name(), part, parts, hash);
                 List<Reply> page = Words.elements(
@@ -77,6 +78,7 @@ final class PagedReader {
 
     private void addAll(List<Reply> keys, KeySink sink) throws IOException {
         for (Reply entry : keys) {
+            // The fields are the key, its expiry time, its `DUMP` payload and its siblings.
             List<Reply> fields = Words.elements(entry);
             DumpedKey key = new DumpedKey(
                     Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
@@ -95,6 +97,7 @@ final class PagedReader {
     private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
         Reply reply = calls.attempt("KEYS", space.name(), part, hash, skippedReplicas, CONCURRENT_READS);
         for (int attempts = 1; reply instanceof Reply.Failure && asksMoreThanMajority(); attempts++) {
+            // Skip another replica at once if an earlier page already had to. Otherwise retry for a while first.
             if (skippedReplicas < skippedReplicasMax || attempts % ATTEMPTS_PER_QUORUM == 0) {
                 skippedReplicasMax = Math.max(skippedReplicasMax, ++skippedReplicas);
             } else {
@@ -103,12 +106,14 @@ final class PagedReader {
             reply = calls.attempt(
                     "KEYS", space.name(), part, hash, skippedReplicas, attempts == 1 ? CONCURRENT_READS : 1);
         }
+        // No more replicas can be skipped. `send` keeps retrying, and throws if the page cannot be read.
         return reply instanceof Reply.Failure
                 ? calls.send("KEYS", space.name(), part, hash, skippedReplicas, 1)
                 : reply;
     }
 
     private boolean asksMoreThanMajority() {
+        // Only a leaderless namespace has no groups.
         return space.groups().isEmpty() && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
     }
 }

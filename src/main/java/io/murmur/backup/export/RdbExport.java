@@ -40,6 +40,7 @@ public record RdbExport(@Nullable String streamFormat) {
     /// @throws CommandFailed if the file would crash some servers, and the user has not chosen a stream format
     private String serversFor(RdbFileSink sink) throws CommandFailed {
         String oldestRedis = "Redis " + REDIS_BY_VERSION.get(sink.version()) + " or later";
+        // Most streams have the same encoding in all versions. The user must choose only if one does not.
         Key stream = sink.versionedStream();
         if (stream == null) {
             return oldestRedis;

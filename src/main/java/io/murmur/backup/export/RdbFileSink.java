@@ -22,6 +22,7 @@ final class RdbFileSink implements KeySink {
     /// @param conflicts the number of keys that had several concurrent values
     record Counts(long keys, long conflicts) {}
 
+    /// The state that [#rewind] restores.
     private record Mark(
             long position,
             RdbFileWriter.Mark writer,
@@ -52,6 +53,7 @@ final class RdbFileSink implements KeySink {
     public void rewind() throws IOException {
         Mark last = Objects.requireNonNull(mark);
         buffer.reset();
+        // Truncating also moves the channel's position back.
         file.truncate(last.position());
         writer.rewind(last.writer());
         counts = last.counts();
@@ -64,6 +66,7 @@ final class RdbFileSink implements KeySink {
     @Override
     public void add(DumpedKey key) throws IOException {
         byte[] payload = key.payload().bytes();
+        // Old servers expect a padding byte in stream entries of certain sizes, and new servers expect none.
         boolean hasPadding = BackLengths.hasPadding(payload);
         versionedStream = hasPadding ? key.key() : versionedStream;
         writer.add(
@@ -95,6 +98,7 @@ final class RdbFileSink implements KeySink {
     Counts finish() throws IOException {
         byte[] header = writer.finish();
         flush();
+        // The header states the RDB version, which is known only after all keys were seen.
         file.position(0);
         write(ByteBuffer.wrap(header));
         file.force(true);

@@ -23,6 +23,7 @@ public final class ReadThrottle {
 
     private final double nanosPerByte;
     private final ProgressLine progress;
+    /// The time at which the rate limit permits everything that was read so far.
     private long dueNanos = System.nanoTime();
     private long keys;
     private long bytes;
@@ -50,6 +51,8 @@ public final class ReadThrottle {
     ///
     /// @param hash the key hash up to which the part has been read
     void beforePage(String namespace, int part, int parts, long hash) throws InterruptedException {
+        // Keys are read in hash order. Scaling the unsigned hash to the range 0 to 1 gives the progress within the
+        // part.
         double fractionDone = (part + (hash >>> 1) * 0x1p-63) / parts;
         progress.show(() -> String.format(
                 Locale.ROOT,
@@ -62,6 +65,7 @@ public final class ReadThrottle {
         if (aheadNanos > 0) {
             Pause.millis(Math.min(PAUSE_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(aheadNanos)));
         } else if (aheadNanos < -BURST_NANOS) {
+            // Reading is behind schedule. Limit the credit for catching up to BURST_NANOS.
             dueNanos -= aheadNanos + BURST_NANOS;
         }
     }

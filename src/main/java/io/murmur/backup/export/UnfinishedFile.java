@@ -37,9 +37,11 @@ public final class UnfinishedFile implements AutoCloseable {
             // The file system does not support locks. Other exports cannot lock the file either, so they will not
             // delete it.
         }
+        // Make the file non-empty, which shows other exports that locking was attempted. See `deleteIfAbandoned`.
         channel.write(ByteBuffer.allocate(1), 0);
     }
 
+    /// Deletes the abandoned files of earlier exports in a directory, and creates a new file there.
     public static UnfinishedFile createIn(Path directory) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "[0-9]*" + SUFFIX)) {
             files.forEach(UnfinishedFile::deleteIfAbandoned);

@@ -29,6 +29,7 @@ public final class Findings {
 
     private final Map<String, Finding> byReason = new LinkedHashMap<>();
 
+    /// Counts one key. An empty `name` is counted, but not kept as an example.
     public void add(String reason, String name) {
         Finding before = byReason.getOrDefault(reason, new Finding(reason, 0, List.of()));
         List<String> examples = before.examples();

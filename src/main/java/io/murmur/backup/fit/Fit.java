@@ -53,6 +53,7 @@ public final class Fit {
         TargetNamespace namespace = cluster.namespaceOf(key);
         if (key.database() >= cluster.databases()) {
             return "a database that is switched off; run murmur databases --on";
+        // The first namespace is the default namespace.
         } else if (!usesNamespaces && !namespace.equals(cluster.namespaces().getFirst())) {
             return "a prefix that selects " + describe(namespace) + "; if that is intended, add --use-namespaces";
         }
@@ -62,6 +63,7 @@ public final class Fit {
     /// Returns whether the cluster accepts a key of this length. No command reports the limit, so this method
     /// probes with `EXISTS` whenever earlier probes do not decide the case.
     private boolean isShortEnough(Key key) throws CommandFailed, InterruptedException {
+        // The limit applies to the name alone, without the prefix that encodes the database.
         int length = key.length() - key.nameAt();
         if (length > longestAccepted && length < shortestRefused) {
             if (session.send(TargetCommand.on(key, "EXISTS")) instanceof Reply.Failure) {
@@ -123,12 +125,14 @@ public final class Fit {
             }
         }
         if (content instanceof Content.Text && namespace.isRaft()) {
+            // The loader can write a large string to a `raft` namespace in several pieces.
             return null;
         }
         IntSummaryStatistics sizes = stringsOf(content).mapToInt(Value::length).summaryStatistics();
         if (sizes.getMax() > cluster.valueBytesMax()) {
             return "a string or element that is larger than murmur.redis.value-bytes-max";
         }
+        // Only a `paxos` namespace also limits the size of the value as a whole.
         return namespace.isLeaderless() || namespace.isRaft() || paxosSize.fits(key, sizes)
                 ? null
                 : "a value above 2 MiB with its overhead, which " + describe(namespace) + " cannot hold";

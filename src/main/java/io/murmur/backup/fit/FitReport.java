@@ -66,6 +66,7 @@ public final class FitReport {
     /// Returns whether a key that was already [checked][#add] fits. The key is decoded again only if the check
     /// found any unfit key. Returns true for an expired key, so that the loader skips and counts it.
     public boolean fits(DumpedKey key, String source) throws CommandFailed, InterruptedException {
+        // The order of the conditions matters: only the last one decodes the value.
         return unfit.isEmpty() || Payloads.hasExpired(key) || fit.misfitReason(key, source) == null;
     }
 

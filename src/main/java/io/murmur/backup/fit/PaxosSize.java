@@ -32,6 +32,7 @@ final class PaxosSize {
         long upperBound = COPIES_MAX
                         * (strings.getSum() + key.payload().length() + key.key().length())
                 + STRING_OVERHEAD_MAX * strings.getCount();
+        // A value whose strings alone are far above the limit is rejected without being restored.
         return upperBound <= BYTES_MAX
                 || (strings.getSum() <= (long) COPIES_MAX * BYTES_MAX && storedBytes(key) <= BYTES_MAX);
     }
@@ -39,6 +40,7 @@ final class PaxosSize {
     /// Returns the size of the key's rows. To measure it, this method restores the key in memory with the same code
     /// that a node uses.
     private long storedBytes(DumpedKey key) {
+        // An empty workspace, in which no key exists. The `RESTORE` uses a TTL of 0, which means no expiry.
         Workspace rows = new Workspace(_ -> null, System.currentTimeMillis());
         engine.run(
                 Words.request("RESTORE", key.key().name(), 0, key.payload()),

@@ -45,6 +45,8 @@ final class BatchLoad {
     }
 
     void load(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
+        // Sort the keys by the cheapest way to write them. In a `together` namespace, one Raft group holds all keys,
+        // so one command or transaction can write many of them.
         Map<StringGroup.Scope, StringGroup> groups = new LinkedHashMap<>();
         Map<TargetNamespace, List<DumpedKey>> transactions = new LinkedHashMap<>();
         List<DumpedKey> single = new ArrayList<>();
@@ -83,6 +85,7 @@ final class BatchLoad {
         for (int i = 0; i < existing.size(); i++) {
             DumpedKey key = existing.get(i);
             switch (states.get(i)) {
+                // The `true` replaces the incomplete value, even if the user has not asked to replace keys.
                 case UNFINISHED -> new BatchLoad(cluster, session, true, counter).load(List.of(key));
                 case UNFINISHED_AND_CHANGED -> counter.refused(key, UNFINISHED_AND_CHANGED);
                 case ABSENT, EQUAL, OTHER_VALUE, OTHER_EXPIRY -> counter.existed(key, states.get(i));
@@ -127,6 +130,7 @@ final class BatchLoad {
                 session.sendAll(groups.stream().map(StringGroup::command).toList());
         for (int i = 0; i < groups.size(); i++) {
             Reply reply = results.get(i).reply();
+            // `MSETNX` replies with 0 if any of the keys exists.
             if (reply instanceof Reply.Failure || Words.number(reply, 1) == 0) {
                 loadEach(groups.get(i).keys(), results.get(i).isRetry());
             } else {
@@ -249,6 +253,7 @@ final class BatchLoad {
         }
         List<Value> values = new ArrayList<>(key.siblings());
         values.add(shown);
+        // The first value creates the key, which fails if the key exists. The loop adds the other values as siblings.
         Reply reply = restore(new DumpedKey(key.key(), markOf(key), payloadOf(new Content.Text(values.getFirst()))));
         byte[] context = ContextToken.empty(key.key());
         for (int i = 1; i < values.size() && !(reply instanceof Reply.Failure); i++) {
@@ -263,6 +268,8 @@ final class BatchLoad {
         return Value.ofOwned(DumpWriter.writeExactly(content));
     }
 
+    /// Creates the key with the first piece of its value, adds the other pieces, and then sets the real expiry
+    /// time.
     private Reply loadInPieces(DumpedKey key) throws CommandFailed, InterruptedException {
         Content content;
         try {
@@ -278,6 +285,7 @@ final class BatchLoad {
         boolean isRaft = cluster.namespaceOf(key.key()).isRaft();
         for (List<TargetCommand> piece = pieces.next(); !piece.isEmpty(); piece = pieces.next()) {
             reply = isRaft ? session.transaction(piece) : sendEach(piece, isLeaderless(key));
+            // The piece has failed if any of its commands has failed.
             reply = Words.elements(reply).stream()
                     .filter(Reply.Failure.class::isInstance)
                     .findFirst()
@@ -302,6 +310,7 @@ final class BatchLoad {
         return new Reply.Array(replies);
     }
 
+    /// Counts a key as loaded or rejected. A key that already exists is set aside for [#compareExisting].
     private void count(DumpedKey key, Reply reply, boolean keepsSiblings) {
         if (hasCode(reply, "BUSYKEY")) {
             existing.add(key);

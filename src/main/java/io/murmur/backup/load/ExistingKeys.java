@@ -18,7 +18,9 @@ import java.util.stream.IntStream;
 /// must be enabled in the cluster.
 public record ExistingKeys(TargetCluster cluster, TargetSession session) {
 
+    /// The reply of `PEXPIRETIME` for a missing key.
     private static final long NO_KEY = -2;
+    /// The reply of `PEXPIRETIME` for a key that never expires.
     private static final long NO_EXPIRY = -1;
 
     /// The result of comparing one key with the cluster.
@@ -103,6 +105,7 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
         List<Reply> dumps = sendForEach(small, "DUMP");
         for (int i = 0; i < small.size(); i++) {
             DumpedKey key = small.get(i);
+            // If `DUMP` fails, for example because the reply is too large, compare page by page instead.
             if (dumps.get(i) instanceof Reply.Bulk found
                     ? Payloads.haveSameContent(found.bytes(), key.payload().bytes())
                     : dumps.get(i) instanceof Reply.Failure && isEqualInPages(key)) {
@@ -144,6 +147,8 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
         return content != null && new LargeValues(session).isEqual(key.key(), content);
     }
 
+    /// Returns whether the key in the cluster contains nothing but parts of the value to load, so that loading it
+    /// again destroys no data.
     private boolean holdsOnlyPartsOf(DumpedKey key) throws CommandFailed, InterruptedException {
         Content content = Payloads.contentOrNull(key.payload().bytes());
         if (content instanceof Content.Text(var shown)

@@ -27,8 +27,8 @@ public record Fence(Key key, long token) {
                 Value.ofOwned(new BytesWriter(Long.BYTES).varint(token).toByteArray()));
     }
 
-    /// Raises the fences in the cluster to the given tokens. It sends a fenced read for each key, which never
-    /// lowers a fence.
+    /// Raises the fences in the cluster to the given tokens. For each key, it sends the harmless read `TYPE` with
+    /// the token attached. That raises a lower fence, and never lowers a fence.
     static void raise(List<DumpedKey> entries, TargetSession session, LoadCounter counter)
             throws CommandFailed, InterruptedException {
         List<TargetSession.Result> results = session.sendAll(entries.stream()
@@ -40,6 +40,7 @@ public record Fence(Key key, long token) {
             if (!(results.get(i).reply() instanceof Reply.Failure failure)) {
                 counter.loaded(entries.get(i), true);
             } else if (failure.code().equals("FENCED")) {
+                // The cluster already has a higher fence for this key.
                 counter.existed(entries.get(i), ExistingKeys.State.OTHER_VALUE);
             } else {
                 counter.refused(entries.get(i), failure.text());

@@ -129,6 +129,7 @@ public final class KeyLoader implements AutoCloseable {
             return;
         }
         List<DumpedKey> keys = List.copyOf(batch.keys);
+        // The upper bound lets an oversized batch run, although only when no other batch is in flight.
         int bytes = Math.clamp(batch.bytes, batch.shareBytes, BYTES_IN_FLIGHT);
         batch.keys.clear();
         batch.bytes = 0;
@@ -180,6 +181,7 @@ public final class KeyLoader implements AutoCloseable {
     public LoadResult finish() throws CommandFailed, InterruptedException {
         dispatch(pipelined);
         dispatch(sequential);
+        // All permits are available only when no batch is in flight, so this waits for every batch.
         availableBytes.acquire(BYTES_IN_FLIGHT);
         availableBytes.release(BYTES_IN_FLIGHT);
         throwFailure();

@@ -80,7 +80,8 @@ public record LargeValues(TargetSession session) {
                         LargeValues::isEntry);
             case Content.Unsupported _ -> 0;
         };
-        // Read the length last, because hash fields can expire during the comparison.
+        // The cluster's value has nothing extra if it is no longer than the matching portion. Read the length last,
+        // because hash fields can expire during the comparison.
         return session.send(lengthOf(key, content).query()) instanceof Reply.Int(var length) && length <= shared;
     }
 
@@ -95,6 +96,8 @@ public record LargeValues(TargetSession session) {
                     && Words.number(Words.field(found, "groups"), -1)
                             == stream.groups().size();
         }
+        // For a hash with expiring fields, each field's expiry time must match too. -1 means that the field never
+        // expires.
         return !(Payloads.withoutExpired(content) instanceof Content.ExpiringHash(var held, var times))
                 || held.size()
                         == shared(
@@ -108,6 +111,7 @@ public record LargeValues(TargetSession session) {
                                 (field, found) -> Words.number(found, 0) == times.getOrDefault(field, -1L));
     }
 
+    /// Compares a string page by page, and returns the total length of the leading pages that match.
     private long matchingBytes(Key key, byte[] text) throws CommandFailed, InterruptedException {
         int offset = 0;
         while (offset < text.length
@@ -156,6 +160,7 @@ public record LargeValues(TargetSession session) {
         int end = 0;
         while (end < elements.size()) {
             int offset = end;
+            // Extend the page until it reaches the limit on elements or on bytes.
             for (long bytes = 0; end < elements.size() && end - offset < PAGE_ELEMENTS && bytes < PAGE_BYTES; end++) {
                 bytes += bytesOf.applyAsInt(elements.get(end));
             }

@@ -24,12 +24,16 @@ final class LoadCounter {
         this.skipped = skipped;
     }
 
+    /// Counts a key that was written.
+    ///
+    /// @param keepsSiblings whether the key's siblings (concurrent values), if it has any, were written too
     synchronized void loaded(DumpedKey key, boolean keepsSiblings) {
         loaded++;
         bytes += key.payload().length();
         withoutSiblings += keepsSiblings || key.siblings().isEmpty() ? 0 : 1;
     }
 
+    /// Counts a key that was skipped because the cluster already has it.
     synchronized void existed(DumpedKey key, ExistingKeys.State state) {
         skipped.accept(key.key(), state);
         existed++;
@@ -39,6 +43,7 @@ final class LoadCounter {
         expired++;
     }
 
+    /// Counts a key that the cluster rejected. Only the first few reasons are kept.
     synchronized void refused(DumpedKey key, String reason) {
         if (refused++ < REFUSALS_KEPT_MAX) {
             refusals.add(new LoadResult.Refusal(key.key().toString(), reason));

@@ -7,13 +7,14 @@ import io.murmur.encoding.rdb.DumpedKey;
 /// mark to distinguish an incomplete key from a key that a client has changed.
 public final class LoadingMark {
 
-    /// The usual mark: a time in the year 8765.
+    /// The *far* mark, which most keys get: a time in the year 8765.
     private static final long FAR_MILLIS = 214_444_444_444_444L;
 
-    /// The distance by which the mark of an expiring leaderless key precedes the real expiry time.
+    /// The distance by which the *near* mark precedes the real expiry time. Only leaderless keys that expire get a
+    /// near mark.
     private static final long EARLIER_MILLIS = 1_009;
 
-    /// The tolerance for the mark of a key with siblings. A sibling can be written only with a relative expiry
+    /// The tolerance for the near mark of a key with siblings. A sibling can be written only with a relative expiry
     /// time, so network latency and clock skew shift its mark.
     private static final long NEAR_TOLERANCE_MILLIS = 5_000;
 
@@ -40,6 +41,7 @@ public final class LoadingMark {
     /// Returns whether `found`, the key's expiry time in the cluster, is a mark.
     static boolean matches(long found, DumpedKey key, TargetNamespace namespace) {
         long tolerance = key.siblings().isEmpty() ? 0 : NEAR_TOLERANCE_MILLIS;
+        // The real expiry time can lie within the tolerance, but it means that the key is complete.
         return found != key.expiresAt() && (isFarMark(found) || Math.abs(found - of(key, namespace)) <= tolerance);
     }
 }

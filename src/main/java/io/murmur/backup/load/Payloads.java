@@ -95,6 +95,7 @@ public final class Payloads {
                 || (DumpWriter.mayHaveExpiringFields(key.payload().bytes())
                         && contentOrNull(key.payload().bytes())
                                 instanceof Content.ExpiringHash(var held, var expiryTimes)
+                        // Every field has an expiry time, and even the latest of these times has passed.
                         && expiryTimes.size() == held.size()
                         && Collections.max(expiryTimes.values()) <= now);
     }
@@ -142,6 +143,7 @@ public final class Payloads {
         Map<Value, Long> expiryTimes = new HashMap<>(expiresAt);
         fields.keySet().removeIf(field -> expiresAt.getOrDefault(field, Long.MAX_VALUE) <= now);
         expiryTimes.keySet().retainAll(fields.keySet());
+        // A hash without expiring fields has another representation. Use it, so that equal hashes compare as equal.
         return expiryTimes.isEmpty()
                 ? new Content.Elements(KeyType.HASH, fields)
                 : new Content.ExpiringHash(fields, expiryTimes);

@@ -85,6 +85,7 @@ final class Pieces {
 
     private Stream<TargetCommand> restOf(Value text, int valueBytesMax) {
         if (text.length() <= valueBytesMax) {
+            // KEEPTTL preserves the expiry time, which marks the key as incomplete. See LoadingMark.
             return Stream.of(TargetCommand.on(key, "SET", text, "KEEPTTL"));
         }
         int size = Math.min(PIECE_BYTES, valueBytesMax);
@@ -112,6 +113,7 @@ final class Pieces {
                         .map(end -> TargetCommand.on(key, "HPEXPIREAT", end.getValue(), "FIELDS", 1, end.getKey())));
     }
 
+    /// Converts a score from its stored form, the eight bytes of a double, to the text that `ZADD` accepts.
     static Value scoreOf(Value bits) {
         return Value.of(new Reply.Real(Double.longBitsToDouble(new BytesReader(bits.bytes()).i64())).text());
     }
@@ -148,6 +150,7 @@ final class Pieces {
                                 "XADD",
                                 Stream.concat(Stream.of(textOf(entry.id())), entry.words().stream())
                                         .toArray())),
+                // Set the stream's counters last, because each XADD changes them.
                 Stream.of(TargetCommand.on(
                         key,
                         "XSETID",

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 /// new line every ten seconds. Thread-safe.
 public final class ProgressLine {
 
+    /// A carriage return, followed by the ANSI code that erases the rest of the line.
     private static final String CLEAR_LINE = "\r\u001b[K";
     private static final long TERMINAL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);

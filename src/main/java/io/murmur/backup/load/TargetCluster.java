@@ -33,6 +33,7 @@ public final class TargetCluster {
     private final RedisLogin login;
     private final Duration retryTimeout;
     private final List<TargetNamespace> namespaces;
+    /// The prefix of each namespace, such as `orders:`, in the order of [#namespaces].
     private final List<byte[]> prefixes;
     private final int databases;
     private final int valueBytesMax;
@@ -82,12 +83,15 @@ public final class TargetCluster {
             throws CommandFailed, InterruptedException {
         try (TargetSession session = new TargetSession(List.of(plainPort), login, retryTimeout)) {
             Reply topology = session.require(0, "KV.TOPOLOGY");
+            // The user may lack the permission for CONFIG. The constructor then assumes a default limit.
             Reply limit = session.attempt(List.of(new TargetCommand(0, Words.request("CONFIG", "GET", "proto-*"))))
                     .getFirst();
             return new TargetCluster(plainPort, login, retryTimeout, databases, topology, limit);
         }
     }
 
+    /// Returns the plain ports of all nodes. For the node that replied, the address that reached it replaces the
+    /// address that it announces.
     private static List<Address> portsOf(Address first, Reply topology) {
         List<Address> ports = new ArrayList<>(List.of(first));
         List<Reply> nodes = Words.elements(Words.field(topology, "nodes"));
@@ -116,6 +120,7 @@ public final class TargetCluster {
     /// Returns the time on the reachable node whose clock is furthest behind, in microseconds since 1970.
     public long earliestClockMicros() throws CommandFailed, InterruptedException {
         long earliest;
+        // The first request is retried, so that at least one node's time is known. The others are sent only once.
         try (TargetSession any = session()) {
             earliest = microsIn(any.require(0, "TIME"));
         }
@@ -154,6 +159,7 @@ public final class TargetCluster {
 
     /// Returns the namespace that the prefix of a key selects.
     public TargetNamespace namespaceOf(Key key) {
+        // Start at 1, because the default namespace has no prefix.
         for (int i = 1; i < prefixes.size(); i++) {
             byte[] prefix = prefixes.get(i);
             int to = key.nameAt() + prefix.length;

@@ -10,6 +10,7 @@ public record TargetNamespace(String name, String protocol, boolean together) {
         return protocol.equals("raft");
     }
 
+    /// Returns whether the protocol is `active` or `passive`. Murmur does not call `paxos` leaderless.
     public boolean isLeaderless() {
         return !isRaft() && !protocol.equals("paxos");
     }

@@ -53,11 +53,13 @@ public final class TargetSession implements AutoCloseable {
     private final RedisLogin login;
     private final Duration retryTimeout;
     private final String operationId = UUID.randomUUID().toString();
+    /// The databases for which `SELECT` has succeeded on the current connection.
     private final BitSet selectable = new BitSet();
     private @Nullable RedisConnection connection;
     private int nodeIndex;
     private int database;
     private long sequence;
+    /// The next delay of the backoff; 0 until the current request has failed for the first time.
     private long pauseMillis;
     private long failingSinceNanos;
 
@@ -84,7 +86,9 @@ public final class TargetSession implements AutoCloseable {
         return -1;
     }
 
-    /// Sends a command that is safe to execute twice. [Words#request] converts the words to arguments.
+    /// Sends a command that is safe to execute twice.
+    ///
+    /// @param words the name and the arguments of the command, in any form that [Words#request] accepts
     public Reply send(int inDatabase, Object... words) throws CommandFailed, InterruptedException {
         return send(new TargetCommand(inDatabase, Words.request(words)));
     }
@@ -124,6 +128,7 @@ public final class TargetSession implements AutoCloseable {
     /// can execute a command twice.
     public List<Result> sendAll(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
         List<Result> results = new ArrayList<>(Collections.nCopies(commands.size(), new Result(Replies.NULL, false)));
+        // The indexes of the commands that have no final reply yet.
         List<Integer> open = IntStream.range(0, commands.size()).boxed().toList();
         pauseMillis = 0;
         while (!open.isEmpty()) {
@@ -138,6 +143,7 @@ public final class TargetSession implements AutoCloseable {
                 }
             }
             if (!toRetry.isEmpty()) {
+                // If any command has completed, the cluster is making progress, and the timeout starts again.
                 backOff(results.get(toRetry.getFirst()).reply(), toRetry.size() < open.size());
             }
             open = toRetry;
@@ -147,6 +153,7 @@ public final class TargetSession implements AutoCloseable {
 
     /// Executes a command on `raft` or `paxos` keys exactly once.
     public Reply once(TargetCommand command) throws CommandFailed, InterruptedException {
+        // A retry carries the same id and sequence number, so the cluster executes the command only once.
         List<Object> words = new ArrayList<>(List.of("KV.ONCE", operationId, "SEQ", ++sequence));
         IntStream.range(0, command.request().size())
                 .forEach(i -> words.add(command.request().at(i)));
@@ -186,6 +193,7 @@ public final class TargetSession implements AutoCloseable {
         List<Reply> own = new ArrayList<>();
         int at = 0;
         for (int i = 0; i < commands.size(); i++) {
+            // A SELECT was inserted wherever the database changes. Skip its reply.
             at += i > 0 && commands.get(i).database() != commands.get(i - 1).database() ? 1 : 0;
             own.add(elements.get(at++));
         }
@@ -199,6 +207,7 @@ public final class TargetSession implements AutoCloseable {
         String code = "CLUSTERDOWN";
         try {
             RedisConnection open = connectionFor(commands);
+            // From here on, a broken connection leaves it unknown whether the commands were executed.
             code = UNKNOWN;
             exchange(open, commands, replies);
         } catch (LoginRefused refused) {
@@ -257,6 +266,7 @@ public final class TargetSession implements AutoCloseable {
         }
         int[] received = {0};
         open.exchange(requests, reply -> {
+            // Drop the replies to the inserted SELECT commands.
             if (!selects.get(received[0]++)) {
                 replies.add(isConnectionLimit(reply) ? new Reply.Failure("CLUSTERDOWN", Words.text(reply)) : reply);
             }

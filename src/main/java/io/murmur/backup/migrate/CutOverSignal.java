@@ -36,6 +36,7 @@ final class CutOverSignal {
     }
 
     boolean isGiven() {
+        // Remember the request, because a line break can be read only once.
         isGiven = isGiven || consumeLineBreak() || Files.exists(file);
         return isGiven;
     }

@@ -37,6 +37,7 @@ public record Import(TargetCluster cluster, ImportSettings settings, ImportOutpu
     private void loadFile(String path, KeyImport keys) throws CommandFailed, InterruptedException, IOException {
         try (FileChannel file = FileChannel.open(Path.of(path))) {
             Snapshot snapshot = new Snapshot(path, file);
+            // The file is read twice. The survey only checks the keys and prints a report.
             keys.survey(path, snapshot);
             if (!snapshot.hasChecksum()) {
                 output.printLine("The file has no checksum, so damage within its values cannot be detected.");

@@ -66,6 +66,7 @@ public final class ImportOutput {
         Findings.print(heading, findings, this::printLine);
     }
 
+    /// Prints the result of the survey, which is the pass that checks all keys without writing.
     void printSurvey(String source, Survey.Report found, FitReport fit) {
         report = found;
         printLine(source + " has " + keys(found.fittingKeys()) + " to import.");
@@ -79,6 +80,7 @@ public final class ImportOutput {
         printLine(String.format(
                 Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
         printIfAny(result.existed(), "left unchanged in the cluster");
+        // The survey has already reported the keys that had expired by then.
         printIfAny(result.expired() - (report == null ? 0 : report.expired()), "expired since the check");
         printIfAny(result.refused(), "refused:");
         result.refusals().forEach(refusal -> printLine("      " + refusal.printable()));

@@ -24,7 +24,8 @@ public record ImportSettings(
         @Nullable Path spool,
         @Nullable Path sourceAuthorities) {
 
-    /// When and how an import stops following a server.
+    /// When and how an import stops following a server. That moment, at which the cluster takes over from Redis, is
+    /// the *cut-over*.
     ///
     /// @param isImmediate whether to cut over as soon as the cluster has caught up
     /// @param file the file whose creation starts the cut-over; null for a default name

@@ -19,8 +19,11 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the steps that imports from a file and from a server share. Callers invoke [#survey], [#mayLoad] and [#load],
-/// in that order.
+/// Runs the steps that imports from a file and from a server share. Callers invoke them in this order:
+///
+/// 1. [#survey] checks, without writing, whether each key *fits*: whether the cluster can store it.
+/// 2. [#mayLoad] decides from that result whether to continue.
+/// 3. [#load] writes the keys.
 final class KeyImport {
 
     private final TargetCluster cluster;
@@ -99,6 +102,7 @@ final class KeyImport {
                 source.forEach(entry -> add(entry, loader, found, observer));
                 result = loader.finish();
             } catch (CommandFailed failed) {
+                // Show how far the load got before the error is reported.
                 output.loaded(loader.progress(), sinceNanos);
                 throw failed;
             }

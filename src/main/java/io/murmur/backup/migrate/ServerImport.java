@@ -25,8 +25,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Imports from a running Redis. If Redis allows `PSYNC`, the import acts as a replica and follows changes until the
-/// cut-over. Otherwise it copies the keys once with `SCAN` and `DUMP`. In both cases, it finally compares the cluster
-/// with Redis.
+/// *cut-over*, at which the cluster takes over from Redis. Otherwise it copies the keys once with `SCAN` and `DUMP`.
+/// In both cases, it finally compares the cluster with Redis.
 final class ServerImport implements AutoCloseable {
 
     private static final long POLL_MILLIS = 20;
@@ -56,6 +56,7 @@ final class ServerImport implements AutoCloseable {
                     ExitCode.FAILURE,
                     "the cluster has keys, which changes in Redis could overwrite; empty it, or add --replace");
         }
+        // The constructor only checks that writes can be stopped. They are stopped at the cut-over.
         WriteStop stop = settings.cutOver().stopsWrites() ? new WriteStop(redis.all()) : null;
         if (!keys.isTargetEmpty() && !settings.isDryRun()) {
             destination.recordPreexistingKeys();
@@ -138,11 +139,13 @@ final class ServerImport implements AutoCloseable {
                     new Follower(links.get(i), snapshots.get(i).streamDatabase(), destination, links.size() == 1));
         }
         CutOver cutOver = new CutOver(followers, sinceNanos, output.progress(), output::printLine);
+        // With a condition that is always true, this returns as soon as the cluster has caught up.
         cutOver.followUntil(() -> true);
         output.printLine("The cluster has caught up with Redis, and follows its changes." + signal.prompt());
         cutOver.followUntil(signal::isGiven);
         failovers.requireNone();
         clientWrites.listen(keys.cluster());
+        // Catch up again, because the checks and the subscription took time. This keeps the cut-over short.
         cutOver.followUntil(() -> true);
         long pauseNanos = System.nanoTime();
         cutOver.finish(stop, failovers);

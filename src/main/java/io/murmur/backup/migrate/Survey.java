@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The first pass of an import. It checks each key of the source and counts what the import would do, without
-/// writing. Not thread-safe.
+/// The first pass of an import. Without writing, it checks whether each key of the source *fits*, which means that
+/// the cluster can store it, and counts what the import would do. Not thread-safe.
 final class Survey {
 
     private static final int LOOKUP_BATCH_KEYS = 1_000;
@@ -56,6 +56,7 @@ final class Survey {
         this.session = session;
         this.fit = fit;
         for (int database = 0; database < cluster.databases(); database++) {
+            // RANDOMKEY replies with nil only if the database is empty.
             usedDatabases.set(database, !(session.send(database, "RANDOMKEY") instanceof Reply.Null));
         }
     }
@@ -80,6 +81,7 @@ final class Survey {
             return;
         }
         fitting.merge(cluster.namespaceOf(key.key()).name(), 1L, Long::sum);
+        // A key can already exist only in a database that is not empty.
         if (usedDatabases.get(key.key().database())) {
             pendingLookups.add(key.key());
         }

@@ -45,12 +45,14 @@ public final class DirectoryStore implements Store {
     @Override
     public void write(String name, byte[] content) throws IOException {
         Path file = root.resolve(name);
+        // The parent directory. Unlike `getParent`, this call never returns null.
         Path directory = file.resolveSibling("");
         Path temporary = root.resolve(name + "." + UUID.randomUUID() + TEMPORARY_SUFFIX);
         try {
             create(directory);
             writeAndSync(temporary, content);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            // The rename is durable only after the directory is synced.
             sync(directory);
         } catch (IOException failure) {
             discard(temporary, failure);
@@ -77,6 +79,7 @@ public final class DirectoryStore implements Store {
         }
     }
 
+    /// Creates a directory and its missing parents one by one, so that each new entry can be synced to disk.
     private static void create(Path directory) throws IOException {
         Path parent = directory.getParent();
         if (parent != null && !Files.isDirectory(directory)) {

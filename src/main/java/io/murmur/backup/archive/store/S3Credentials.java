@@ -45,6 +45,8 @@ public record S3Credentials(
             if (sides[0].startsWith("[")) {
                 applies = sides[0].equals("[" + profile + "]");
             } else if (applies && sides.length == 2) {
+                // In upper case, `aws_access_key_id` and the other settings have the names of the environment
+                // variables.
                 values.put(sides[0].toUpperCase(Locale.ROOT), sides[1]);
             }
         }
@@ -65,6 +67,7 @@ public record S3Credentials(
         return new S3Credentials(keyId, secret, token.isEmpty() ? null : token);
     }
 
+    /// Returns only the key id, so that the secret cannot reach a log or a message.
     @Override
     public String toString() {
         return keyId;

@@ -22,6 +22,7 @@ record S3Document(Element element) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+            // Without a DOCTYPE, a reply cannot make the parser load external entities.
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             DocumentBuilder parser = factory.newDocumentBuilder();
             // The default error handler would print each error.
@@ -38,6 +39,7 @@ record S3Document(Element element) {
         return element.getTagName().equals(tag);
     }
 
+    /// Returns the descendants with this tag, at any depth.
     List<S3Document> all(String tag) {
         NodeList found = element.getElementsByTagName(tag);
         return IntStream.range(0, found.getLength())

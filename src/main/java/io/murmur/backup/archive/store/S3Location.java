@@ -13,10 +13,15 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
 
     public static final String SCHEME = "s3://";
 
+    /// Matches `s3://bucket/a/b`. Group 1 is the bucket, and group 2 is the path, which may have no `.` or `..`
+    /// segment.
     private static final Pattern TARGET =
             Pattern.compile("s3://([A-Za-z0-9][A-Za-z0-9._-]*)((?:/(?!\\.\\.?(?:/|$))[^/]+)*)/?");
+    /// Matches `https://host:port`. The groups are the scheme, the host and the optional `:port`.
     private static final Pattern ENDPOINT =
             Pattern.compile("(https?)://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?/?");
+    /// Matches an IP address or a name without dots, such as `localhost`. A bucket name cannot be put in front of
+    /// such a host.
     private static final Pattern WITHOUT_SUBDOMAINS = Pattern.compile("[0-9.]+|\\[.*|[^.]+");
 
     /// Parses a target of the form `s3://bucket/prefix`.
@@ -37,6 +42,7 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
         }
         String scheme = server.group(1);
         String port = Objects.requireNonNullElse(server.group(3), "");
+        // Omit a default port. The HTTP client omits it from the Host header, which the signature covers.
         String host = server.group(2) + (port.equals(scheme.equals("https") ? ":443" : ":80") ? "" : port);
         String bucket = targetParts.group(1);
         boolean inPath = pathStyle
@@ -55,6 +61,7 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
     ///
     /// @param token the continuation token of the previous page; empty for the first page
     URI listing(String directory, String token, int filesMax) {
+        // The parameters are in alphabetical order, as the signature requires.
         String next = token.isEmpty() ? "" : "continuation-token=" + S3Signature.escape(token) + "&";
         return URI.create(bucketUrl + "/?" + next + "list-type=2&max-keys=" + filesMax + "&prefix="
                 + S3Signature.escape(prefix + directory));

@@ -54,6 +54,7 @@ record S3Signature(S3Credentials credentials, String region) {
 
         List<String> steps = List.of(time.substring(0, time.indexOf('T')), region, "s3", "aws4_request");
         String scope = String.join("/", steps);
+        // Derive the signing key from the secret, with one HMAC for each part of the scope.
         byte[] key = utf8("AWS4" + credentials.secret());
         for (String step : steps) {
             key = hmac(key, step);
@@ -70,6 +71,7 @@ record S3Signature(S3Credentials credentials, String region) {
 
     /// Escapes all but the unreserved characters of RFC 3986.
     static String escape(String text) {
+        // URLEncoder follows the rules of HTML forms, which differ for the space, `*` and `~`.
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A")

@@ -84,6 +84,7 @@ public final class S3Store implements Store {
         if (!isMissing(reply)) {
             bodyOf(reply, "delete", name);
         }
+        // A bucket with versioning keeps the object, and only adds a delete marker.
         if (reply.headers().allValues("x-amz-delete-marker").contains("true")) {
             isVersioned = true;
         }
@@ -118,6 +119,7 @@ public final class S3Store implements Store {
         }
         boolean hasMore = page.text("IsTruncated").equals("true");
         String next = page.text("NextContinuationToken");
+        // Without a new token, the listing would be incomplete or never end.
         if (hasMore && (next.isEmpty() || next.equals(token))) {
             throw invalidListing();
         }
@@ -147,6 +149,7 @@ public final class S3Store implements Store {
     @Override
     public boolean isEmpty() throws IOException {
         List<FileInfo> found = new ArrayList<>();
+        // The first page must have no files, and no further page may follow it.
         return listPage("", "", found::add).isEmpty() && found.isEmpty();
     }
 
@@ -169,6 +172,7 @@ public final class S3Store implements Store {
                 }
                 Pause.millis(retries.firstPause().toMillis() << (attempt - 1));
             }
+            // The last attempt passes on any reply or failure to the caller.
             return sendOnce(method, uri, body);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -207,6 +211,7 @@ public final class S3Store implements Store {
         } catch (ExecutionException failed) {
             throw unreachable(reasonOf(Objects.requireNonNullElse(failed.getCause(), failed)), failed);
         } finally {
+            // Abort the request if it is still running. This has no effect on a completed request.
             reply.cancel(true);
         }
     }
@@ -244,6 +249,7 @@ public final class S3Store implements Store {
         return error == null ? "" : error.text(field);
     }
 
+    /// Returns the body of a successful reply, and throws for any other reply.
     private byte[] bodyOf(HttpResponse<byte[]> reply, String action, String name) throws IOException {
         if (isSuccess(reply)) {
             return reply.body();

@@ -36,6 +36,8 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
 
     /// Returns whether the effect of the command is independent of the previous values of its keys.
     boolean overwrites() {
+        // SET qualifies only as `SET key value` or `SET key value PXAT time`. Options such as NX depend on the old
+        // value.
         return DELETES.contains(name)
                 || name.equals("MSET")
                 || (name.equals("SET") && (request.size() == 3 || (request.size() == 5 && request.is(3, "PXAT"))));
@@ -52,6 +54,7 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
     }
 
     private boolean hasOption(String option) {
+        // The options start after `SET key value`.
         return IntStream.range(3, request.size()).anyMatch(i -> request.is(i, option));
     }
 }

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts the commands of a replication stream into [Change] records, which name the affected keys.
 ///
-/// `MULTI` and `EXEC` are dropped. This is safe because no client uses the cluster before the cut-over. The cut-over
-/// happens at an offset that Redis has reported, and such an offset is never inside a transaction.
+/// `MULTI` and `EXEC` are dropped. This is safe because no client uses the cluster before the cut-over, at which the
+/// cluster takes over from Redis. The cut-over happens at an offset that Redis has reported, and such an offset is
+/// never inside a transaction.
 final class ChangeStream {
 
     private final ReplicationLink link;
@@ -50,6 +51,7 @@ final class ChangeStream {
             case "FLUSHDB", "FLUSHALL" -> {
                 return new Change(name, database, request, List.of(), true);
             }
+            // Redis Cluster sends these commands when it moves a slot to another server.
             case "RESTORE-ASKING", "TRIMSLOTS" -> throw link.server().slotsMoved();
             // With `lua-replicate-commands no`, Redis 6 replicates scripts instead of their effects.
             case "SWAPDB", "EVAL", "EVALSHA", "SFLUSH" -> throw cannotFollow(name);
@@ -69,6 +71,7 @@ final class ChangeStream {
     private @Nullable Change changeOf(String name, Request request) throws CommandFailed, InterruptedException {
         CommandFacts facts = table.find(name);
         if (facts != null && table.isContainer(facts)) {
+            // The command has subcommands, as in `XGROUP CREATE`.
             facts = table.findSubcommand(request);
         }
         boolean isSupported = facts != null
@@ -84,6 +87,7 @@ final class ChangeStream {
         for (byte[] key : names) {
             addKey(database, key, keys);
         }
+        // `MOVE key db` and `COPY source destination DB db` also write a key in another database.
         if (name.equals("MOVE")) {
             addKey((int) request.number(2), request.at(1), keys);
         }
@@ -92,6 +96,7 @@ final class ChangeStream {
                 addKey((int) request.number(i + 1), request.at(2), keys);
             }
         }
+        // If a key was left out or added, the change counts as unsupported. Its keys are then copied from Redis.
         return keys.isEmpty()
                 ? null
                 : new Change(name, database, request, keys, isSupported && keys.size() == names.size());

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Records the keys that clients change in the cluster after the cut-over. [Comparison] must not report these keys
-/// when they differ from Redis.
+/// Records the keys that clients change in the cluster after the cut-over, at which the cluster takes over from
+/// Redis. [Comparison] must not report these keys when they differ from Redis.
 ///
 /// This class uses `CLIENT TRACKING ... BCAST`, whose notifications name keys without their database.
 public final class ClientWrites implements AutoCloseable {
@@ -24,6 +24,8 @@ public final class ClientWrites implements AutoCloseable {
     /// Subscribes to the notifications. If that fails, [#isComplete] returns false.
     public void listen(TargetCluster cluster) {
         try {
+            // The first connection receives the notifications. The second enables tracking and redirects them to the
+            // first.
             connections.add(cluster.connect());
             connections.add(cluster.connect());
             RedisConnection subscriber = connections.getFirst();

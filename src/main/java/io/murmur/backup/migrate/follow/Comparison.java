@@ -116,6 +116,7 @@ public final class Comparison {
         }
         List<TargetSession.Result> results = destination.session().sendAll(commands);
         for (int i = 0; i < batch.size(); i++) {
+            // Each key has two results: one of DUMP, and one of PEXPIRETIME.
             compare(
                     batch.get(i),
                     results.get(2 * i).reply(),
@@ -128,6 +129,7 @@ public final class Comparison {
 
     private void compare(DumpedKey key, Reply dump, long expiry) throws CommandFailed, InterruptedException {
         String difference = differenceOf(key, dump);
+        // PEXPIRETIME replies with -1 for a key that never expires, and with -2 for a missing key.
         long expiresAt = expiry == -1 ? DumpedKey.NEVER : expiry;
         if (difference == null && (expiry < -1 || Math.abs(expiresAt - key.expiresAt()) > expiryToleranceMillis)) {
             difference = "another expiry time";
@@ -157,12 +159,14 @@ public final class Comparison {
                         && ends.values().stream().anyMatch(end -> end <= soon));
     }
 
+    /// Describes how the cluster's value differs from the value in Redis. Returns null if no difference is found.
     private @Nullable String differenceOf(DumpedKey key, Reply dump) throws CommandFailed, InterruptedException {
         if (dump instanceof Reply.Bulk found) {
             return Payloads.haveSameContent(found.bytes(), key.payload().bytes()) ? null : "another value";
         } else if (!(dump instanceof Reply.Failure)) {
             return "missing in the cluster";
         }
+        // DUMP has failed, usually because the value is too large. Compare only the lengths.
         Content content = Payloads.contentOrNull(key.payload().bytes());
         boolean hasSameLength = content != null
                 && new LargeValues(destination.session())

@@ -13,14 +13,17 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Drives the [Follower] of each Redis server until the cluster has every write of Redis. The caller invokes
-/// [#followUntil] one or more times, then [#finish], and finally [#lateWrites].
+/// Performs the cut-over, at which the cluster takes over from Redis. It drives the [Follower] of each Redis server
+/// until the cluster has every write of Redis. The caller invokes [#followUntil] one or more times, then [#finish],
+/// and finally [#lateWrites].
 public final class CutOver {
 
     /// The lag up to which the cluster counts as caught up. Within this limit and [#CAUGHT_UP_STALE_KEYS], the
     /// remaining changes take a fraction of a second to apply.
     private static final long CAUGHT_UP_LAG_MILLIS = 200;
 
+    /// The number of stale keys up to which the cluster counts as caught up. A stale key must still be copied from
+    /// Redis.
     private static final int CAUGHT_UP_STALE_KEYS = 1_000;
     private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TREND_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -77,6 +80,7 @@ public final class CutOver {
                 bytesBehind(),
                 sum(Follower::staleKeys)));
         if (now - trendNanos > TREND_NANOS) {
+            // Warn if the lag is long, and the backlog has grown since the last check.
             if (lagMillis > TimeUnit.NANOSECONDS.toMillis(TREND_NANOS) / 2 && bytesBehind() > trendBytes) {
                 printLine.accept(
                         "Redis writes faster than the cluster follows. The import cannot catch up unless that ends.");
@@ -111,6 +115,7 @@ public final class CutOver {
         printLine.accept("Redis refuses writes now. To undo that, send each primary " + stop.undoCommand());
     }
 
+    /// Applies changes until no client has written for [#QUIET_NANOS], and until all changes are applied.
     private void awaitQuiet() throws CommandFailed, InterruptedException {
         printLine.accept("Waiting until no client writes to Redis.");
         long writes;
@@ -123,6 +128,7 @@ public final class CutOver {
             if (writes == sum(Follower::writes)) {
                 drain();
             }
+        // Draining can reveal writes that had not arrived yet. In that case, wait again.
         } while (writes != sum(Follower::writes));
     }
 

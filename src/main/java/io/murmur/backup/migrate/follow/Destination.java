@@ -49,6 +49,7 @@ public final class Destination implements AutoCloseable {
         this.session = session;
         this.fit = fit;
         this.skipsUnfit = skipsUnfit;
+        // The `true` makes the loader overwrite existing keys.
         this.loader = new KeyLoader(cluster, true);
     }
 
@@ -111,6 +112,7 @@ public final class Destination implements AutoCloseable {
         List<TargetCommand> deletes = new ArrayList<>();
         for (SourceKeys.Copy copy : copies) {
             DumpedKey value = copy.value();
+            // If no value is loaded, delete the old value. A key whose name does not fit cannot have one.
             if ((value == null || !load(value)) && fit.nameMisfitReason(copy.key()) == null) {
                 deletes.add(TargetCommand.on(copy.key(), "DEL"));
             }

@@ -103,6 +103,7 @@ public final class Follower {
             return;
         }
         if (change.keys().stream().anyMatch(this::mayBeInCopy) || !canReplay(change)) {
+            // Copy the keys instead, except those whose last copy certainly includes this change.
             stale.addAll(change.keys().stream().filter(key -> !isInCopy(key)).toList());
             return;
         }
@@ -124,6 +125,8 @@ public final class Follower {
         return copy != null && link.position() <= copy.before();
     }
 
+    /// Returns whether the last copy of the key may include the change that was just read. The copy was read at
+    /// some unknown point between its two offsets.
     private boolean mayBeInCopy(Key key) {
         SourceKeys.Offsets copy = copiedAt.get(key);
         return copy != null && link.position() <= copy.after();
@@ -155,6 +158,7 @@ public final class Follower {
         if (isAll || change.database() < destination.cluster().databases()) {
             destination.session().require(isAll ? 0 : change.database(), change.name());
         }
+        // The flush may have deleted copies that Redis made after it. Copy those keys again.
         stale.addAll(copiedAt.keySet());
         copiedAt.clear();
     }
@@ -178,6 +182,7 @@ public final class Follower {
     private void checkReplies(List<Replay> replays, List<Reply> replies) {
         int at = 0;
         for (Replay step : replays) {
+            // Each replay has one EXISTS reply for each required key, followed by the reply to the command itself.
             int replyIndex = at + step.guarded().size();
             boolean isValid = !replies.isEmpty()
                     && !(replies.get(replyIndex) instanceof Reply.Failure)

@@ -12,6 +12,7 @@ public final class KeyFilter {
     private final BitSet bits = new BitSet();
 
     public synchronized void add(Key key) {
+        // The two halves of the 64-bit hash serve as the two hash functions.
         bits.set((int) key.hash() & MASK);
         bits.set((int) (key.hash() >>> Integer.SIZE) & MASK);
     }

@@ -10,6 +10,7 @@ final class Lag {
 
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /// The replication offset that had arrived at a given time.
     private record Sample(long nanos, long received) {}
 
     private final Deque<Sample> samples = new ArrayDeque<>();
@@ -25,6 +26,7 @@ final class Lag {
         if (samples.isEmpty() || nowNanos - samples.getLast().nanos() >= SAMPLE_NANOS) {
             samples.add(new Sample(nowNanos, received));
         }
+        // Drop the samples that are fully applied. The oldest remaining sample dates the oldest pending change.
         while (!samples.isEmpty() && samples.getFirst().received() <= applied) {
             samples.removeFirst();
         }

@@ -31,9 +31,11 @@ public final class WriteStop {
                 throw cannotStopWrites(server + " refuses CONFIG; allow it (+config), or stop the clients yourself: "
                         + refusal.text());
             } else if (setting(server, "min-replicas-max-lag").equals("0")) {
+                // With a lag of 0, Redis ignores `min-replicas-to-write`.
                 throw cannotStopWrites("min-replicas-max-lag of " + server + " is 0");
             }
             String value = setting(server, SETTING);
+            // Setting the current value changes nothing, but proves that CONFIG SET is permitted.
             server.require("CONFIG", "SET", SETTING, value);
             originalValues.put(server, value);
         }

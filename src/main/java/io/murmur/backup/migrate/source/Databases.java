@@ -38,6 +38,7 @@ final class Databases {
                 // Fail, because the database may exist and there is no way to learn whether it has keys.
                 server.required("SELECT or SCAN", refusal);
             } else {
+                // Databases are numbered without gaps, so the first rejected number ends the search.
                 break;
             }
         }

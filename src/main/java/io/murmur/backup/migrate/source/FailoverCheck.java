@@ -35,6 +35,7 @@ public final class FailoverCheck {
     private static List<Address> replicasIn(Reply role) {
         return Words.elements(Words.elements(role).get(ROLE_REPLICAS_INDEX)).stream()
                 .map(Words::elements)
+                // Each replica is listed as its host, its port and its offset.
                 .filter(replica -> Words.number(replica.get(1), 0) > 0)
                 .map(replica -> new Address(Words.text(replica.getFirst()), (int) Words.number(replica.get(1), 0)))
                 .toList();
@@ -76,6 +77,7 @@ public final class FailoverCheck {
         } catch (CommandFailed _) {
             return false;
         }
+        // A promoted replica keeps the replication id of its former primary as `master_replid2`.
         if (!replicationId.isEmpty() && previousReplicationId.equals(replicationId)) {
             throw failedOver("its replica at " + address + " has become a primary");
         }

@@ -38,6 +38,7 @@ public final class ReplicationLink implements AutoCloseable {
     private final SourceServer server;
     private final Path directory;
     private final FileChannel snapshotFile;
+    /// The queue on disk that holds the changes until they are applied.
     private final Spool spool;
     private final RespReader changes;
     private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -65,6 +66,7 @@ public final class ReplicationLink implements AutoCloseable {
     /// @return null on success, or the error with which the server rejected the request
     public @Nullable String start() throws InterruptedException {
         try {
+            // `PSYNC ? -1` asks for a snapshot. The expected reply is `+FULLRESYNC <replication id> <offset>`.
             String reply = synchronize(-1);
             String[] words = reply.split(" ", -1);
             if (words.length != 3 || !words[0].equals("+FULLRESYNC")) {
@@ -117,6 +119,7 @@ public final class ReplicationLink implements AutoCloseable {
             Thread.startVirtualThread(this::watchForShutdown);
             while (!isClosed) {
                 receiveChanges();
+                // Stay disconnected while the server shuts down, so that it does not wait for this replica.
                 while (isServerStopping && !isClosed) {
                     Pause.millis(PAUSE_MILLIS);
                 }
@@ -205,10 +208,12 @@ public final class ReplicationLink implements AutoCloseable {
                 reply = "-" + unreachable.getMessage();
             }
             if (reply.startsWith("+CONTINUE")) {
+                // After a failover, the server announces a new replication id with `+CONTINUE <id>`.
                 replicationId = reply.contains(" ") ? reply.split(" ", -1)[1] : replicationId;
                 isStreaming = true;
                 return;
             } else if (reply.startsWith("+")) {
+                // The reply is `+FULLRESYNC`: the server cannot continue at the requested offset.
                 throw new IOException("the connection was lost, and the changes since then are gone; Redis has"
                         + " restarted, or repl-backlog-size is too small");
             } else if (attempt == RECONNECT_ATTEMPTS) {

@@ -22,6 +22,7 @@ final class ShutdownProbe implements AutoCloseable {
         try {
             RedisConnection open = connection == null ? server.connect() : connection;
             connection = open;
+            // INFO has this field only during a shutdown.
             return Words.text(open.ask("INFO", "server")).contains("shutdown_in_milliseconds:");
         } catch (IOException _) {
             close();

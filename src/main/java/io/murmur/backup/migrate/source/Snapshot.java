@@ -36,6 +36,8 @@ public final class Snapshot implements KeySource {
             for (RdbEntry entry = reader.next(); entry != null; entry = reader.next()) {
                 sink.accept(entry);
             }
+            // The file is only the base of an append-only file. The later writes are in other files, so report them
+            // as data that cannot be imported.
             if ("1".equals(reader.property("aof-base"))) {
                 sink.accept(new RdbEntry.Foreign(
                         "", "the later changes of this append-only file; make a complete file with redis-cli --rdb"));
