@@ -13,13 +13,15 @@ public final class DefaultBackup {
 
     private DefaultBackup() {}
 
-    /// Returns the newest backup, unless the user probably wants an older one. That is the case if an older backup
-    /// has keys, and the newest backup is empty. It is also the case if the newest backup is of another cluster
-    /// than `clusterId`, and the target has keys of several clusters.
+    /// Returns the newest backup, unless the user probably wants an older one. The user must choose in two cases:
+    ///
+    /// - The newest backup is empty, and an older backup has keys.
+    /// - The newest backup is not of the cluster `clusterId`, and the target has keys of several clusters.
     ///
     /// @param clusterId the id of the cluster that the backup is restored into
     /// @throws CommandFailed if the user must choose a backup
     public static Manifest of(Archive archive, String clusterId) throws IOException, CommandFailed {
+        // Without a name, `find` returns the newest backup.
         Manifest newest = archive.find(null);
         if (newest.keys() > 0 && newest.clusterId().equals(clusterId)) {
             return newest;

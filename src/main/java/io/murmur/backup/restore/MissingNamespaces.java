@@ -47,6 +47,8 @@ final class MissingNamespaces {
             if (cluster.namespaces().stream()
                     .noneMatch(namespace -> namespace.name().equals(name))) {
                 commands.append("  bin/murmur plan namespace ").append(name);
+                // Copy only the `key=value` settings. The first argument is the old name, which the restore may
+                // change.
                 source.planArguments().stream()
                         .filter(word -> word.contains("="))
                         .forEach(word -> commands.append(' ').append(quoted(word)));

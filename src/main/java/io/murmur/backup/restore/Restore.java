@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// Restores a backup into a running cluster. `murmur restore` calls this class.
 ///
 /// All checks come before the first write. The restore then writes the token counters, fences, scripts, keys and
-/// users, in that order:
+/// users, in that order. A *token counter* issues the fencing tokens of locks, and a *fence* is the highest token
+/// that a key has seen.
 ///
 /// - Counters precede fences, because a restored fence could otherwise reject the token of a lock's new holder.
 /// - Fences precede keys, so that no key is ever unprotected.
@@ -51,6 +52,7 @@ public record Restore(
                     keys.namespaces().stream().filter(survey::hasKeysOf).toList();
             refuseMissing(sources);
             if (selection.hasWholeNamespaces() && !settings.allowsDefault()) {
+                // The missing namespaces with keys have already failed the restore, so only empty ones are printed.
                 MissingNamespaces.printIfMissing(keys.namespaces(), selection, cluster, out);
             }
             List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey);
@@ -98,6 +100,7 @@ public record Restore(
     /// Reads and checks all selected keys, and prints what the restore would do with them. A dry run also compares
     /// them with the existing keys.
     private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
+        // The `true` lets keys go to any namespace.
         Survey survey = new Survey(
                 cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::printLine));
         DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::printLine));

@@ -12,7 +12,8 @@ import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.util.List;
 
-/// Reads the keys and fences of a backup that match a [Selection].
+/// Reads the keys and fences of a backup that match a [Selection]. A fence is the highest fencing token that a key
+/// has seen.
 public record SelectedKeys(Archive archive, Manifest backup, Selection selection) {
 
     /// Receives each selected key under its new name, together with its namespace in the backup.
@@ -39,6 +40,8 @@ public record SelectedKeys(Archive archive, Manifest backup, Selection selection
         for (ClusterState.Namespace namespace : namespaces()) {
             KeyReader fences = archive.read(backup, Manifest.fencesOf(namespace.name()));
             for (DumpedKey stored = fences.next(); stored != null; stored = fences.next()) {
+                // The fences of a `raft` namespace are stored under the names of internal rows. Recover the key's own
+                // name.
                 Key key = HiddenKeys.isHidden(stored.key()) ? HiddenKeys.fencedBy(stored.key()) : stored.key();
                 DumpedKey fence =
                         selection.apply(new Fence(key, Fence.of(stored).token()).asEntry());

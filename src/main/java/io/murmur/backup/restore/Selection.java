@@ -66,6 +66,7 @@ public record Selection(Kind kind, List<String> namespaces, Value from, Value to
         if (from.equals(to)) {
             return namespace;
         } else if (kind == Kind.NAMESPACE) {
+            // The new prefix is the name of the new namespace followed by a colon.
             return to.length() == 0
                     ? DEFAULT
                     : to.toString().substring(0, to.toString().length() - 1);

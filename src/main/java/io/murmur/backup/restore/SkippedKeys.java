@@ -26,6 +26,7 @@ final class SkippedKeys {
         switch (state) {
             case EQUAL -> existing++;
             case UNFINISHED -> unfinished++;
+            // The key existed when the restore tried to write it, but was gone at the comparison.
             case ABSENT -> addDiffering(key, "deleted or expired during the restore");
             case OTHER_VALUE -> addDiffering(key, "another value");
             case OTHER_EXPIRY -> addDiffering(key, "another expiry time");

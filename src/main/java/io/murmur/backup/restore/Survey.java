@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The first pass of a restore. It checks each selected key and fence, and counts what the restore would do, without
-/// writing.
+/// writing. A fence is the highest fencing token that a key has seen.
 final class Survey {
 
     /// A namespace of the backup, and a namespace of the cluster that some of its keys go to.
@@ -38,6 +38,7 @@ final class Survey {
     boolean add(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException {
         keys++;
         boolean isLoaded = report.add(key, source.protocol());
+        // Record the route even if the key is not loaded, so that its namespace counts as having keys.
         routes.merge(new Route(source, cluster.namespaceOf(key.key())), isLoaded ? 1L : 0L, Long::sum);
         return isLoaded;
     }

@@ -63,6 +63,7 @@ public record TokenRestore(long token, List<Long> groups) {
                 .toList();
         boolean isCertain = true;
         for (TargetSession.Result result : session.sendAll(commands)) {
+            // A nil reply means that the group could not confirm the new counter on all of its replicas.
             isCertain &= !(result.reply() instanceof Reply.Null);
             if (result.reply() instanceof Reply.Failure failure) {
                 throw new CommandFailed(

@@ -43,6 +43,7 @@ final class UserRestore {
                 return;
             } else if (present.containsKey(name) && !replaces) {
                 kept.add(name);
+            // For a user that the cluster lacks, both sides test the same rules, so the user is created.
             } else if (needsNoPassword(rules) && !needsNoPassword(present.getOrDefault(name, rules))) {
                 keptProtected.add(name);
             } else {
@@ -104,6 +105,7 @@ final class UserRestore {
         int restored = 0;
         for (Map.Entry<String, List<String>> user : changes.entrySet()) {
             Object[] words = Stream.concat(
+                            // `reset` removes the user's current rules, so that only those of the backup remain.
                             Stream.of("ACL", "SETUSER", user.getKey(), "reset"), user.getValue().stream())
                     .toArray();
             if (!(session.send(0, words) instanceof Reply.Failure failure)) {

@@ -45,6 +45,7 @@ public final class SourceKeys implements KeySource {
 
     public SourceKeys(SourceServer server) throws CommandFailed, InterruptedException {
         this.server = server;
+        // Redis 6 rejects PEXPIRETIME as an unknown command. The key name does not matter.
         this.hasExactExpiry = !(server.ask("PEXPIRETIME", "murmur") instanceof Reply.Failure refusal
                 && refusal.code().equals("ERR"));
     }
@@ -56,6 +57,7 @@ public final class SourceKeys implements KeySource {
 
     @Override
     public void forEach(Sink sink) throws CommandFailed, InterruptedException {
+        // Function libraries cannot be imported, so they are reported as foreign data.
         for (Reply library : Words.elements(server.ask("FUNCTION", "LIST"))) {
             sink.accept(Foreign.library(Words.text(Words.field(library, "library_name"))));
         }
@@ -119,6 +121,7 @@ public final class SourceKeys implements KeySource {
                 bytes += sizes.get(from + count);
             }
             List<Copy> copies = readFirst(keys.subList(from, from + count), withOffsets);
+            // If the batch was too large, shrink the limit to what did fit. Otherwise double the limit.
             batchKeys = copies.size() < count ? copies.size() : Math.min(BATCH_KEYS_MAX, 2 * batchKeys);
             from += copies.size();
             batches.accept(copies);
@@ -143,6 +146,7 @@ public final class SourceKeys implements KeySource {
     private List<Request> commandsFor(Key key, boolean withOffsets) {
         Request dump = Words.request("DUMP", key.name());
         Request expiry = Words.request(expiryCommand(), key.name());
+        // ROLE reports the replication offset. Sending it before and after tells which changes the copy includes.
         return withOffsets ? List.of(Request.of("ROLE"), dump, expiry, Request.of("ROLE")) : List.of(dump, expiry);
     }
 
@@ -185,6 +189,7 @@ public final class SourceKeys implements KeySource {
     private @Nullable DumpedKey valueOf(Key key, Reply dump, Reply time) throws CommandFailed {
         server.required("DUMP", dump);
         long expiry = Words.number(server.required(expiryCommand(), time), -1);
+        // The expiry reply is -2 for a missing key, and -1 for a key that never expires.
         if (!(dump instanceof Reply.Bulk payload) || expiry < -1) {
             return null;
         }

@@ -47,6 +47,7 @@ public final class SourceServer implements AutoCloseable {
 
         void add(Reply reply) {
             if (reply instanceof Reply.Bulk bulk) {
+                // Check before subtracting, so that the string that crosses the limit is still kept.
                 isFull = bytesLeft < 0;
                 bytesLeft -= bulk.bytes().length;
             }
@@ -79,8 +80,9 @@ public final class SourceServer implements AutoCloseable {
         return new RedisConnection(address.host(), address.port(), login, READ_TIMEOUT);
     }
 
-    /// Sends a command and returns its reply, which can be an error. [Words#request] converts the words to
-    /// arguments.
+    /// Sends a command and returns its reply, which can be an error.
+    ///
+    /// @param words the name and the arguments of the command, in any form that [Words#request] accepts
     public Reply ask(Object... words) throws CommandFailed, InterruptedException {
         return exchange(List.of(Words.request(words))).getFirst();
     }
@@ -134,6 +136,7 @@ public final class SourceServer implements AutoCloseable {
             if (temporary == null) {
                 return replies;
             } else if (!waitIfRetryable(Words.text(temporary), attempt)) {
+                // The retries are exhausted. This call throws, because the reply is an error.
                 required(requests.get(replies.indexOf(temporary)).text(0), temporary);
             }
         }
@@ -163,6 +166,7 @@ public final class SourceServer implements AutoCloseable {
                 throw loginFailure(String.valueOf(refused.getMessage()));
             } catch (IOException lost) {
                 close();
+                // If the server has never replied, the address is probably wrong, so retrying would not help.
                 if (!hasAnswered || attempt == ATTEMPTS) {
                     String advice = login.tls() == null
                             ? "and use rediss:// for TLS"
@@ -191,6 +195,7 @@ public final class SourceServer implements AutoCloseable {
     }
 
     static long offsetIn(Reply role) {
+        // The position of the offset in the reply to ROLE differs between a primary and a replica.
         return Words.number(Words.elements(role).get(isPrimary(role) ? 1 : REPLICA_OFFSET_INDEX), 0);
     }
 

@@ -43,6 +43,7 @@ public final class SourceServers implements AutoCloseable {
 
     private void discover() throws CommandFailed, InterruptedException {
         String serverInfo = Words.text(seed.require("INFO", "server"));
+        // The field is `redis_mode` in Redis, and `server_mode` in Valkey.
         if (serverInfo.contains("_mode:sentinel")) {
             throw new CommandFailed(
                     ExitCode.USAGE, seed + " is a Sentinel, which has no keys; name the primary in the URL");
@@ -84,6 +85,7 @@ public final class SourceServers implements AutoCloseable {
     private List<Address> fetchSlotOwners() throws CommandFailed, InterruptedException {
         Address[] bySlot = new Address[SlotHash.SLOTS];
         for (Reply range : Words.elements(seed.require("CLUSTER", "SLOTS"))) {
+            // The fields are the first slot, the last slot (inclusive), and the primary as host and port.
             List<Reply> fields = Words.elements(range);
             List<Reply> primary = Words.elements(fields.get(2));
             String host = Words.text(primary.getFirst());

@@ -41,6 +41,7 @@ public record SourceUrl(Address address, RedisLogin login) {
     public static SourceUrl parse(String text, @Nullable String password, @Nullable Path authorities)
             throws CommandFailed {
         Matcher url = URL.matcher(text);
+        // A URL that does not match gets port 0, so that the check below rejects it too.
         int port = url.matches() ? (url.group("port") == null ? DEFAULT_PORT : Integer.parseInt(url.group("port"))) : 0;
         if (port < 1 || port > PORT_MAX) {
             throw invalidUrl(
@@ -61,6 +62,7 @@ public record SourceUrl(Address address, RedisLogin login) {
 
     private static String decoded(String text) throws CommandFailed {
         try {
+            // URLDecoder would turn `+` into a space, but in a password it stands for itself.
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException _) {
             throw invalidUrl("write a % in the user or the password as %25");

@@ -41,6 +41,7 @@ final class Spool extends InputStream {
     synchronized void append(byte[] bytes, int offset, int length) throws IOException {
         for (int done = 0; done < length && failure == null; ) {
             int segmentOffset = (int) (written % SEGMENT_BYTES);
+            // Either there is no segment yet, or the last segment is full.
             if (segmentOffset == 0) {
                 segments.add(temporaryFile(directory));
             }
@@ -97,6 +98,7 @@ final class Spool extends InputStream {
     @Override
     public synchronized void close() throws IOException {
         fail(new IOException("the import has ended"));
+        // Discard the unread bytes, so that the reader gets the failure instead of reading a closed file.
         consumed = written;
         while (!segments.isEmpty()) {
             segments.removeFirst().close();
