@@ -52,6 +52,7 @@ public record Address(String host, int port) {
     /// @throws IllegalArgumentException if the text has another form
     public static Address parse(String text) {
         try {
+            // The scheme is added only so that URI does the parsing, including that of IPv6 addresses.
             URI uri = new URI("http://" + text);
             boolean hasOnlyHostAndPort =
                     uri.getUserInfo() == null && uri.getRawPath().isEmpty() && uri.getRawQuery() == null;

@@ -162,6 +162,7 @@ public final class NodeClient implements AutoCloseable {
             // The cluster as a whole has rejected the request, so the message does not name the node.
             return new CommandFailed(ExitCode.FAILURE, body);
         }
+        // Add no advice if the node's message already says what to do.
         String advice = body.contains("--user") || body.contains("only from the machine")
                 ? ""
                 : " " + http.advice(response.statusCode());

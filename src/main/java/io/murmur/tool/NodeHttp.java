@@ -90,6 +90,7 @@ public final class NodeHttp {
                 failure.getMessage(), failure.getClass().getSimpleName());
     }
 
+    /// Returns the first exception of the given type in the chain of causes, or null if there is none.
     private static <T extends Throwable> @Nullable T causeOf(@Nullable Throwable failure, Class<T> kind) {
         return failure == null || kind.isInstance(failure) ? kind.cast(failure) : causeOf(failure.getCause(), kind);
     }

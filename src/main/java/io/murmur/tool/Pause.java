@@ -14,6 +14,7 @@ public final class Pause {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
+            // Parking can end early, and does not throw on an interrupt. The loop handles both cases.
             LockSupport.parkNanos(nanos - System.nanoTime());
         } while (nanos - System.nanoTime() > 0);
     }

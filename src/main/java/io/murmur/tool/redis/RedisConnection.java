@@ -62,6 +62,7 @@ public final class RedisConnection implements Closeable {
     private static Socket encrypted(Socket plain, SSLContext tls, String host) throws IOException {
         SSLSocket outer = (SSLSocket) tls.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
         SSLParameters parameters = outer.getSSLParameters();
+        // This makes the JDK check that the certificate matches the host name. It does not involve HTTP.
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         outer.setSSLParameters(parameters);
         outer.startHandshake();

@@ -82,6 +82,7 @@ public final class RespReader {
         for (int done = 0; done < bytes.length; ) {
             done += read(bytes, done, bytes.length - done);
         }
+        // Skip the CR LF that follows the bytes.
         line();
         return Reply.bulk(bytes);
     }
@@ -104,6 +105,7 @@ public final class RespReader {
                 bufferPosition++;
             }
             line.write(buffer, from, bufferPosition - from);
+            // The scan has stopped at a line feed. Otherwise the line continues in the next buffer.
             if (bufferPosition < bufferEnd) {
                 bufferPosition++;
                 String text = line.toString(StandardCharsets.UTF_8);

@@ -12,13 +12,14 @@ public final class Words {
 
     private Words() {}
 
-    /// Builds a request with one argument for each word. A byte array or a [Value] is sent unchanged. Any other
-    /// object is sent as its `toString()` in UTF-8.
+    /// Builds a request from the name of a command and its arguments. A byte array or a [Value] is sent unchanged.
+    /// Any other object is sent as its `toString()` in UTF-8.
     public static Request request(Object... words) {
         return requestOf(Arrays.asList(words));
     }
 
-    /// Builds a request from a list of words, like [#request].
+    /// Builds a request from a list that holds the name of a command and its arguments. Converts them like
+    /// [#request].
     public static Request requestOf(List<?> words) {
         byte[][] arguments = new byte[words.size()][];
         for (int i = 0; i < arguments.length; i++) {
