@@ -89,7 +89,8 @@ record BackupActions(CommandLine command) {
         }
     }
 
-    /// Verifies the backups in `target`. If `target` is a directory without backups, verifies it as a copy.
+    /// Verifies the backups in `target`. If `target` is a directory without backups, verifies it as a copy of a
+    /// stopped node's data directory.
     ///
     /// @param name the only backup to verify; null for all backups
     void verify(ArchiveOpener opener, String target, @Nullable String name) throws IOException, CommandFailed {

@@ -34,6 +34,7 @@ public final class ReadOptions {
         if (Double.isNaN(rate) || rate < 0) {
             throw new CommandFailed(ExitCode.USAGE, "--max-rate must be 0 or a positive number");
         }
+        // The HTTP client is needed only to discover the cluster. The reader has its own connections.
         try (NodeClient node = servers.open()) {
             return new ClusterReader(TargetCluster.of(node, progress::printLine), new ReadThrottle(rate, progress));
         }

@@ -68,6 +68,7 @@ record CertificateDirectory(Path path) {
     /// Writes the certificate and the key. Only the owner of the key file can read it.
     void write(String name, OwnKey own) throws IOException {
         Files.createDirectories(path);
+        // Create the file empty with its permissions, so that the key is never readable by other users.
         Files.createFile(key(name), OWNER_ONLY);
         Files.writeString(key(name), own.keyText());
         Files.writeString(certificate(name), own.certificateText(), StandardOpenOption.CREATE_NEW);
@@ -81,6 +82,7 @@ record CertificateDirectory(Path path) {
         PosixFileAttributes before = Files.readAttributes(file, PosixFileAttributes.class);
         PosixFileAttributeView view = Files.getFileAttributeView(written, PosixFileAttributeView.class);
         view.setPermissions(before.permissions());
+        // Changing the owner usually needs root, so try it only if necessary.
         if (!before.owner().equals(view.readAttributes().owner())
                 || !before.group().equals(view.readAttributes().group())) {
             view.setOwner(before.owner());

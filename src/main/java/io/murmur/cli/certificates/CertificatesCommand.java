@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class CertificatesCommand implements Callable<Integer> {
 
+    /// The validity of a certificate for a node or a client.
     private static final Duration VALIDITY = Duration.ofDays(825);
     private static final String AUTHORITY = "authority";
     private static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.1");
@@ -137,6 +138,7 @@ public final class CertificatesCommand implements Callable<Integer> {
                 files.names().stream().filter(name -> !name.equals(AUTHORITY)).toList();
         CertificateAuthority authority = new CertificateAuthority(files.read(AUTHORITY));
         X509Certificate before = authority.own().certificate();
+        // The authority must outlast the certificates that it is about to sign.
         boolean isExpiring =
                 before.getNotAfter().toInstant().isBefore(Instant.now().plus(VALIDITY));
         if (names.isEmpty() && !isExpiring) {

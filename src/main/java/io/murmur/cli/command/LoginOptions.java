@@ -104,6 +104,8 @@ public final class LoginOptions {
         return password == null ? NodeHttp.anonymous(certificates) : NodeHttp.of(certificates, user, password);
     }
 
+    /// Returns the password from `--password-file`, the environment or the node's configuration, in that order.
+    /// Returns null if there is none.
     private @Nullable String password(@Nullable NodeSettings node) throws CommandFailed {
         if (passwordFile != null) {
             return read(passwordFile);
@@ -129,6 +131,7 @@ public final class LoginOptions {
     private @Nullable Certificates certificates(@Nullable NodeSettings node) throws CommandFailed {
         try {
             if (authorities != null) {
+                // The command only verifies the nodes, so it has no certificate or private key of its own.
                 return Certificates.read(new TlsFiles(null, null, authorities));
             }
             return node == null ? null : Certificates.forClientOf(node.tls());

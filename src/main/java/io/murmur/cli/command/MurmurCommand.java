@@ -35,6 +35,7 @@ public final class MurmurCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        // Picocli calls this method only if no subcommand is given.
         throw new ParameterException(spec.commandLine(), "Which command?");
     }
 

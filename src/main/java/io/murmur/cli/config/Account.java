@@ -42,7 +42,8 @@ interface Account {
     /// that program, no permission is reported as missing.
     static Account ofSystem(String user) {
         return permissions -> {
-            // The script reads the file names from a pipe, so the shell never interprets a name as code.
+            // The script runs as `user`. It reads lines such as `r /etc/murmur/murmur.conf`, and prints the exit code
+            // of `test` for each. The file names come from a pipe, so the shell never interprets a name as code.
             Process process = new ProcessBuilder(
                             "/bin/sh",
                             "-c",

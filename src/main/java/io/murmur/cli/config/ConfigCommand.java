@@ -79,12 +79,14 @@ public final class ConfigCommand implements Callable<Integer> {
     private void checkPermissions(NodeFiles files, Path data, List<String> warnings) throws BadSettings, IOException {
         ServiceUser user = users.find(files.configuration(), data);
         if (user == null) {
+            // The node runs as the current user, so there is no other account to check.
             return;
         }
         List<String> problems = ServicePermissions.problems(user, files.all(), data);
         if (user.isKnown() && !problems.isEmpty()) {
             throw new BadSettings(problems);
         }
+        // The account is only a guess, so its problems are reported as warnings.
         problems.forEach(problem -> warnings.add("if a service runs the node: " + problem));
     }
 

@@ -68,6 +68,7 @@ record NodeFiles(Path configuration, Collection<Path> all, SortedMap<Path, Strin
 
     private static boolean isWorldReadable(Path file) throws IOException {
         boolean isOpen = allows(file, PosixFilePermission.OTHERS_READ);
+        // Other users can read the file only if they can also enter every directory above it.
         for (Path directory = file.getParent(); isOpen && directory != null; directory = directory.getParent()) {
             isOpen = allows(directory, PosixFilePermission.OTHERS_EXECUTE);
         }

@@ -19,6 +19,7 @@ final class ProtocolNote {
 
     /// Returns the lines of the note.
     static List<String> of(NodeSettings settings, List<EffectiveValue> values) {
+        // A node that is not listed among the founders joins an existing cluster.
         if (!settings.cluster().terms().nodes().contains(settings.place().name())) {
             return List.of("This node joins a cluster, and takes the protocols of its namespaces from there.");
         }

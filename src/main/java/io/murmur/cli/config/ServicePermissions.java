@@ -65,6 +65,7 @@ final class ServicePermissions {
                         + "; run: chown -R " + user.name() + " " + data);
             }
         } else if ((unit == null || !unit.creates(data, existing))
+                // The directory does not exist, and neither systemd nor the user can create it.
                 && firstMissing(existing, List.of(new Permission('w', existing))) != null) {
             problems.add("murmur.node.data is " + data + ", which the user " + user.name()
                     + " cannot create; name another directory, or run: install -d -o " + user.name() + " -m 700 "

@@ -61,6 +61,7 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
                     words(value).map(name -> STATE_ROOT.resolve(name)).forEach(directories::add);
                 case "ReadWritePaths" ->
                     words(value)
+                            // systemd allows the prefixes `-` and `+`, which are not part of the path.
                             .map(path -> Path.of(path.replaceFirst("^[-+]+", "")))
                             .forEach(directories::add);
                 default -> {
@@ -68,6 +69,7 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
                 }
             }
         }
+        // Only `ProtectSystem=strict` makes all other directories read-only.
         return new ServiceUnit(user, isStrict ? directories : List.of());
     }
 

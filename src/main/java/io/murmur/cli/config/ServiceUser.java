@@ -43,6 +43,7 @@ record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boo
         }
         ServiceUnit unit = null;
         for (Path directory : UNITS) {
+            // The first directory that has the unit wins.
             unit = unit == null ? ServiceUnit.installed(directory, configuration) : unit;
         }
         String user = unit == null ? null : unit.user();
@@ -50,6 +51,7 @@ record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boo
             user = Files.getOwner(data).getName();
         }
         if (user != null) {
+            // Root has every permission, so there is nothing to check.
             return user.equals(ROOT) ? null : new ServiceUser(user, Account.ofSystem(user), unit, true);
         }
         // If the account does not exist yet, assume that it will have only the permissions that all accounts have.

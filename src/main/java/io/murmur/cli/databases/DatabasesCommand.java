@@ -60,6 +60,7 @@ public final class DatabasesCommand implements Callable<Integer> {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         try (NodeClient server = servers.open()) {
             NodeStatus status = server.status();
+            // Enabling requires every member to be reachable. Showing the state does not.
             List<NodeStatus> all = fetchStatuses(status, on);
             boolean wasOn = isOnEverywhere(all);
             out.print(DatabasesText.of(all, on));

@@ -42,6 +42,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /// Implements `murmur dev`, which runs a cluster on this machine or restarts one of its nodes.
+///
+/// By default, it also serves the *playground*: a part of the dashboard in which the user can experiment with
+/// failures of the cluster.
 @Command(
         name = "dev",
         description = {
@@ -172,6 +175,8 @@ public final class DevCommand implements Callable<Integer> {
             // usable.
             directory.write(nodes, sharedConfig, context.environment(), true);
         }
+        // No node has the number 0, so its HTTP port serves the dashboard. If that port is taken, port 0 picks a free
+        // one.
         int port = DevNode.Ports.above(basePort, 0).http();
         try (PlaygroundServer server =
                 new PlaygroundServer(cluster, PortProbe.bindError(DevNode.HOST, port) == null ? port : 0)) {
@@ -219,6 +224,7 @@ public final class DevCommand implements Callable<Integer> {
                                     ? "no cluster yet; start one with 'bin/murmur dev'"
                                     : "the nodes 1 to " + directory.size()));
         }
+        // The ports passed here do not matter. The node's real ports come from its configuration file.
         NodeSettings settings = check(directory.node(again, DevNode.Ports.above(basePort, again)));
         var single = settings.redis().single();
         DevNode.Ports ports = new DevNode.Ports(
@@ -312,6 +318,7 @@ public final class DevCommand implements Callable<Integer> {
         return new LocalCluster(nodes, JavaCommand.of(context.mainClass()), nodeEnvironment(), isProxied);
     }
 
+    /// Returns a function from a node's number to the command that restarts that node.
     private IntFunction<String> again(DevDirectory directory) {
         String data = dataOptions == null ? "" : " --data " + directory.root();
         return again -> "bin/murmur dev --node " + again + data;

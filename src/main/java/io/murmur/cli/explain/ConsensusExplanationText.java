@@ -25,6 +25,7 @@ final class ConsensusExplanationText {
         TextTable replicas = new TextTable();
         List<String> head = List.of(
                 "replica", "state", "bytes", "digest", isPaxos ? "version" : "log entry", "expires", "applied up to");
+        // A `paxos` key has no log, so the last column is omitted.
         int columns = head.size() - (isPaxos ? 1 : 0);
         replicas.row(head.subList(0, columns));
         for (Explanation.Replica replica : explained.replicas()) {
@@ -55,6 +56,7 @@ final class ConsensusExplanationText {
     }
 
     private static String outcome(Explanation explained) {
+        // The silent replicas are those that did not reply. Reads work if they are a minority.
         boolean isServed = 2 * explained.silent().size() < explained.owners().size();
         String unserved = "Reads fail because too few replicas are reachable";
         if (Explanation.UNDECIDED.equals(explained.type())) {

@@ -16,8 +16,8 @@ final class ExplanationText {
     private static final String FIELD = "field ";
     private static final String MEMBER = "member ";
 
-    /// Clearer wording for some values of [Explanation.Version#fate]. The values themselves are fixed, because they
-    /// are part of the JSON document.
+    /// Clearer wording for some values of [Explanation.Version#fate], which says what effect a version has on
+    /// reads. The values themselves are fixed, because they are part of the JSON document.
     private static final Map<String, String> FATE_DESCRIPTIONS = Map.ofEntries(
             Map.entry("in place", "visible"),
             Map.entry("a later write of it is in place", "hidden by a later write of this element"),
@@ -90,6 +90,7 @@ final class ExplanationText {
         return replica.came() == null ? "-" : replica.came() + " " + replica.cameAt();
     }
 
+    /// Formats the replica's version vector: the counter up to which it has seen the writes of each writer.
     private static String formatContext(Explanation.Replica replica) {
         List<String> known = new ArrayList<>();
         replica.knows().forEach((writer, counter) -> known.add(writer + " up to " + counter));
@@ -132,6 +133,7 @@ final class ExplanationText {
 
     private static boolean isCollection(Explanation explained) {
         String type = explained.type();
+        // The suffix matches both sets and sorted sets.
         return type != null && (type.endsWith("set") || type.equals("hash"));
     }
 

@@ -72,6 +72,7 @@ public final class ExportCommand implements Callable<Integer> {
         } else if (streamFormat != null && !List.of("old", "new").contains(streamFormat)) {
             throw new CommandFailed(ExitCode.USAGE, "--stream-format must be old or new");
         }
+        // Write to a temporary file first, so that a failed export never leaves a partial file under the final name.
         try (UnfinishedFile unfinished = UnfinishedFile.createIn(directory)) {
             String summary = write(unfinished.channel());
             unfinished.moveTo(target);

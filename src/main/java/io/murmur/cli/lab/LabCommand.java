@@ -83,6 +83,7 @@ public final class LabCommand implements Callable<Integer> {
         } else if (options.isInput(report)) {
             throw new CommandFailed(ExitCode.USAGE, "--report would overwrite the file of --round-trips");
         }
+        // On Ctrl-C, interrupt this thread, so that the lab stops its nodes and deletes their directory.
         return new GracefulExit(context.process()).run(() -> run(lab), Thread.currentThread()::interrupt, STOP_MILLIS);
     }
 

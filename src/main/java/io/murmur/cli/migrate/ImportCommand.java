@@ -77,6 +77,7 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed, InterruptedException, IOException {
         CommandLine line = Objects.requireNonNull(spec).commandLine();
         ImportOutput output = new ImportOutput(options.isJson() ? line.getErr() : line.getOut(), isTerminal);
+        // The JSON document reports this text if an unexpected exception escapes.
         String error = "the import has failed; see standard error";
         try {
             run(output);

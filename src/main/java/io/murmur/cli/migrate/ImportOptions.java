@@ -8,6 +8,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options of `murmur import`. Except for `--json`, they are converted to [ImportSettings].
+///
+/// The *cut-over* is the moment at which the import stops following Redis, and the cluster takes over.
 final class ImportOptions {
 
     @Option(names = "--dry-run", description = "Only report what would be imported.")

@@ -69,6 +69,7 @@ public final class InProcessLauncher implements NodeLauncher {
                 return false;
             }
             try {
+                // Permission to accept data loss applies only to the first start.
                 node = startNode(settings, false);
                 return true;
             } catch (RefusedStart | IOException refused) {

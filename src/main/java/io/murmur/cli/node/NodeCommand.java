@@ -88,6 +88,7 @@ public final class NodeCommand implements Callable<Integer> {
         return new GracefulExit(process)
                 .run(
                         () -> run(settings, started),
+                        // A signal can arrive during startup. The node is then stopped as soon as it has started.
                         () -> started.thenAccept(RunningNode::stop).join(),
                         settings.shutdown().limitMillis());
     }

@@ -124,6 +124,7 @@ public final class OutagesCommand implements Callable<Integer> {
     private static boolean hasConverged(OutageDocument history) {
         Set<String> seen = new HashSet<>();
         return history.cuts().stream()
+                // The outages are listed newest first, so this keeps the latest outage of each peer.
                 .filter(outage -> seen.add(outage.peer()))
                 .allMatch(outage -> outage.agreedSeconds() != null);
     }

@@ -48,6 +48,7 @@ record SharedOutage(List<Observation> observations) {
         List<Observation> open = new ArrayList<>();
         Instant end = Instant.MIN;
         for (Observation observation : all) {
+            // The observation starts after the current group has ended, so it belongs to a new outage.
             if (!open.isEmpty() && observation.from().minus(TOLERANCE).isAfter(end)) {
                 outages.addFirst(sorted(open));
                 open.clear();

@@ -58,6 +58,7 @@ final class SharedOutageText {
         return List.of(
                 "  " + observation.node(),
                 cut.peer(),
+                // "start" marks a gap that began with the node's start rather than with a lost connection.
                 (cut.sinceStart() ? "start " : "") + TIME.format(Instant.parse(cut.from())),
                 cut.until() == null ? "now" : TIME.format(observation.until()),
                 Texts.seconds(cut.seconds()),

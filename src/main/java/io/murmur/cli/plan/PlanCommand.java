@@ -143,6 +143,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     private String actionPath(PlanDocument plan) {
         StringBuilder path =
+                // The HTTP API calls `leave --lost` the action `lose`.
                 new StringBuilder(PATH + "?cluster=" + plan.cluster() + "&action=" + (lost ? "lose" : action));
         arguments.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
         return path.toString();
@@ -157,6 +158,7 @@ public final class PlanCommand implements Callable<Integer> {
         while (plan.running() != null && plan.member()) {
             PlanDocument.Progress progress = Objects.requireNonNull(plan.running());
             if (isTerminal && !json) {
+                // Redraw the line: return to its start, and erase the rest after the new text.
                 out.print("\r" + PlanText.lineOf(progress) + "\u001b[K");
             } else if (!json && System.nanoTime() - lineNanos >= 0) {
                 lineNanos += PROGRESS_INTERVAL.toNanos();

@@ -5,7 +5,8 @@ import io.murmur.server.http.status.Texts;
 import io.murmur.tool.TextTable;
 import java.util.List;
 
-/// Formats the members, the draft and the running plan of a cluster as human-readable text.
+/// Formats the members, the draft and the running plan of a cluster as human-readable text. A *draft* is a plan that
+/// is not committed yet.
 
 final class PlanText {
 

@@ -46,6 +46,7 @@ public final class GracefulExit {
             return;
         }
         Thread.ofPlatform().name("murmur-stop").daemon(true).start(stop);
+        // Only `halt` can set the exit code from within a shutdown hook. `exit` would block forever.
         process.halt(exitCode(timeoutMillis));
     }
 

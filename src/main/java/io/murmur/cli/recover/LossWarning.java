@@ -34,6 +34,7 @@ final class LossWarning {
         return table.text()
                 + "Permanently lost: any writes and deletes after " + formatTime(newest.getMax())
                 + ", and earlier ones that none of these nodes holds"
+                // If no node is lost, every write up to the time of the oldest data directory is still there.
                 + (gone.isEmpty() ? " (none before " + formatTime(newest.getMin()) + ")" : "")
                 + ".\nKeys whose delete was lost will reappear.\n";
     }

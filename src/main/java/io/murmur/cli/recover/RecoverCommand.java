@@ -89,6 +89,7 @@ public final class RecoverCommand implements Callable<Integer> {
         String query = "/recover?nodes=" + URLEncoder.encode(String.join(",", nodes), StandardCharsets.UTF_8);
         try (NodeClient server = servers.open()) {
             try {
+                // A GET changes nothing. It only checks that the cluster would accept this recovery.
                 server.get(query);
             } catch (CommandFailed refused) {
                 throw withBackupNote(refused, server.status());
@@ -124,8 +125,8 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    /// Extends a refusal with what has happened to restored backups, because the operator may expect this command
-    /// to bring their data back.
+    /// Extends a refusal with what has happened to restored copies of data directories, because the operator may
+    /// expect this command to bring their data back.
     private CommandFailed withBackupNote(CommandFailed refused, NodeStatus status) throws InterruptedException {
         try {
             List<RecoveryDocument> reports = fetchReports(addressesOf(status));
@@ -190,6 +191,9 @@ public final class RecoverCommand implements Callable<Integer> {
         return false;
     }
 
+    /// Returns what a node is still waiting for, or an empty list if it serves again.
+    ///
+    /// @param recoveries the number of recoveries that the cluster has had, including this one
     private List<String> waitsOf(Address address, long recoveries) throws InterruptedException {
         try (NodeClient server = servers.open(address, TIMEOUT)) {
             RecoveryDocument node = server.get("/recover?progress=true", StatusJson::readRecovery);

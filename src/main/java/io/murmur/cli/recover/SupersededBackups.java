@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Warns the operator when a recovery will not bring back the state of restored backups, because newer data has
-/// replaced them.
+/// Warns the operator when a recovery will not bring back the state of restored copies of data directories. A copy is
+/// *superseded* if nodes that were still running have replaced its data with newer data.
 final class SupersededBackups {
 
     private static final String ROLLBACK_ADVICE =
@@ -17,8 +17,8 @@ final class SupersededBackups {
 
     private SupersededBackups() {}
 
-    /// Returns the reason why the command should stop, or null if it may continue. If every named node was
-    /// restored, the operator presumably wants the state of the backups, so a superseded backup is such a reason.
+    /// Returns the reason why the command should stop, or null if it may continue. If every remaining node was
+    /// restored, the operator presumably wants the state of the copies, so a superseded copy is such a reason.
     static @Nullable String refusal(List<RecoveryDocument> named) {
         String superseded = namesOf(named, SupersededBackups::isSuperseded);
         return superseded.isEmpty() || !named.stream().allMatch(SupersededBackups::isRestored)
@@ -42,6 +42,8 @@ final class SupersededBackups {
         return !Objects.requireNonNullElse(node.supersededBy(), List.of()).isEmpty();
     }
 
+    /// Returns whether a node was restored from a copy. Such a node lacks data until other nodes supersede the
+    /// copy.
     private static boolean isRestored(RecoveryDocument node) {
         return node.lacksData() || isSuperseded(node);
     }

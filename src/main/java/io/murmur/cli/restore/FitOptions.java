@@ -4,7 +4,8 @@ import io.murmur.backup.fit.Findings;
 import io.murmur.backup.fit.FitSettings;
 import picocli.CommandLine.Option;
 
-/// The options for the check whether keys fit into the cluster. `murmur restore` and `murmur import` share them.
+/// The options for the check whether keys *fit*, which means that the cluster can store them. `murmur restore` and
+/// `murmur import` share these options.
 public final class FitOptions {
 
     @Option(

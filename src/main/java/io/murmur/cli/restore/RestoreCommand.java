@@ -102,8 +102,8 @@ public final class RestoreCommand implements Callable<Integer> {
             out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
                     + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
             if (name == null) {
-                // Before the rerun, a scheduled backup may save the half-restored cluster, and would then be the
-                // newest backup.
+                // Name the backup. Before the user runs the restore again, a scheduled backup may save the
+                // half-restored cluster, and would then be chosen as the newest backup.
                 out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
             }
             out.flush();

@@ -54,6 +54,7 @@ final class SelectionOptions {
         } else if (namespace != null && renamed != null && (renamed.isEmpty() || renamed.contains(":"))) {
             throw new ParameterException(
                     command, "With --namespace, --as takes the name of a namespace, without a colon.");
+        // An empty prefix is useful only with `--as`, which then adds a prefix to every key.
         } else if ("".equals(prefix) && (renamed == null || renamed.isEmpty())) {
             throw new ParameterException(command, "--prefix is empty. Leave it out to restore all keys.");
         } else if (key != null && "".equals(renamed)) {
@@ -112,6 +113,7 @@ final class SelectionOptions {
             String named = start.substring(0, colon);
             return List.of(all.contains(named) ? named : Selection.DEFAULT);
         }
+        // Without a colon, the text may be the start of a namespace's name, or of a key in the default namespace.
         return all.stream()
                 .filter(name -> name.equals(Selection.DEFAULT) || name.startsWith(start))
                 .toList();

@@ -130,12 +130,13 @@ record ClusterOverview(List<Row> rows) {
         }
 
         /// Returns a row for each member that other nodes know but that did not reply. Removes the addresses of
-        /// these members from `silentByAddress`, so that they do not get a second row.
+        /// these members from [#silentByAddress], so that they do not get a second row.
         private Map<String, Row> silentMembers() {
             Map<String, Row> silent = new TreeMap<>();
             for (StatusResult.Received received : receivedById.values()) {
                 for (Member member : received.status().members()) {
                     if (!hasAnswered(member)) {
+                        // Several nodes can list the same member. Prefer an entry that has its address.
                         silent.merge(
                                 member.name(),
                                 row(member),
@@ -162,6 +163,7 @@ record ClusterOverview(List<Row> rows) {
                 return new Row(member.name(), "", null, "its HTTP address is not known", false);
             }
             StatusResult.Failed silent = silentByAddress.get(address.toString());
+            // The request to this address has not failed, so the reply there came from another node.
             return silent == null
                     ? new Row(
                             member.name(), address.toString(), null, "a different node responds at that address", false)

@@ -5,8 +5,8 @@ import io.murmur.server.http.status.Texts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The gossip that one node has received about another node. It is available even if the other node did not reply to
-/// this command. Immutable.
+/// The load and disk figures of a node, as another node has received them through gossip. They are available even if
+/// the node itself did not reply to this command. Immutable.
 ///
 /// @param viewer the node that received the gossip
 record Gossip(NodeStatus viewer, NodeStatus.GossipReport heard) {
@@ -41,6 +41,7 @@ record Gossip(NodeStatus viewer, NodeStatus.GossipReport heard) {
     /// unknown.
     private @Nullable Double roundTripTo(String name) {
         for (NodeStatus.Member member : viewer.members()) {
+            // The viewer's own report contains the round-trip times that it has measured.
             NodeStatus.GossipReport own = member.self() ? member.heard() : null;
             if (own != null) {
                 return own.roundTripSeconds().get(name);

@@ -76,6 +76,7 @@ final class StatusQuery implements AutoCloseable {
         while (!next.isEmpty()) {
             List<CompletableFuture<StatusResult>> requests = new ArrayList<>();
             for (Address address : next) {
+                // `add` returns false for an address that was already queried.
                 if (asked.size() < ADDRESSES_MAX && asked.add(address)) {
                     requests.add(requestStatus(address, requestTimeout));
                 }
@@ -124,6 +125,7 @@ final class StatusQuery implements AutoCloseable {
         if (response.statusCode() != 200) {
             String advice = http.advice(response.statusCode());
             String reason = "HTTP " + response.statusCode() + (advice.isEmpty() ? "" : ". " + advice);
+            // The `true` records that a server has responded, although without a status.
             return new StatusResult.Failed(address, reason, true);
         }
         try {

@@ -81,6 +81,7 @@ final class StatusText {
         for (NodeStatus status : overview.answered()) {
             reads += status.traffic().readsPerSecond();
             writes += status.traffic().writesPerSecond();
+            // Count each key only at its first replica, so that it is not counted once for each replica.
             keys += status.keys().ownedFirst();
             most = Math.max(most, status.keys().owned());
         }

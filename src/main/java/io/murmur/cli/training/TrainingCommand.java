@@ -35,6 +35,7 @@ public final class TrainingCommand implements Callable<Integer> {
     public Integer call() throws BadSettings, RefusedStart, IOException, InterruptedException {
         Path directory = Files.createTempDirectory("murmur-rehearsal");
         try {
+            // The ports for Redis, HTTP and the other nodes, in that order.
             List<Integer> ports = freePorts(3);
             RunningNode node = launcher.start(settings(directory, ports), false);
             try {
@@ -67,6 +68,7 @@ public final class TrainingCommand implements Callable<Integer> {
     private static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> held = new ArrayList<>();
         try {
+            // Keep each socket open until all are bound, so that the ports differ.
             for (int i = 0; i < count; i++) {
                 held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }

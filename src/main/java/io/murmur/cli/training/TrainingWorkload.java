@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 /// The workload of the training run: typical requests of clients, operators and metrics collectors.
 final class TrainingWorkload {
 
+    /// One key prefix for each namespace of the training node, so that the code of each protocol runs.
     private static final List<String> PREFIXES = List.of("key", "raft:", "paxos:");
     private static final int ROUNDS = 1_500;
     private static final int TIMEOUT_MILLIS = 5_000;

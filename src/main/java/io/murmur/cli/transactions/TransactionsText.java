@@ -41,6 +41,7 @@ final class TransactionsText {
         TextTable table = new TextTable();
         table.row(List.of("transaction", "outcome"));
         resolved.transactions().forEach(one -> table.row(List.of(one.id(), String.valueOf(one.outcome()))));
+        // The outcome "ended" means that the transaction had already finished before this command.
         long ended = resolved.count("ended");
         return table.text()
                 + resolved.count("committed") + " committed, " + resolved.count("aborted") + " aborted, "

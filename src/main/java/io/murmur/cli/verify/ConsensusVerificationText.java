@@ -28,7 +28,8 @@ record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
         return sections;
     }
 
-    /// Returns the number of partitions with each verdict, and the reasons why replicas could not be compared.
+    /// Returns the number of partitions with each verdict, such as "agreed" or "different", and the reasons why
+    /// replicas could not be compared.
     ///
     /// @param read whether rows were compared
     String summary(boolean read) {
@@ -84,6 +85,7 @@ record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
 
     private String details(ConsensusVerification.Partition partition) {
         TextTable replicas = new TextTable();
+        // A Paxos group has no log, so the last column is omitted.
         int columns = isPaxos ? 2 : 3;
         replicas.row(List.of("  replica", "state", "log entry").subList(0, columns));
         partition

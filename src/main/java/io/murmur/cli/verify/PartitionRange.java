@@ -35,6 +35,7 @@ record PartitionRange(int from, int to) {
     /// Splits the range into parts of at most `size` partitions, in order.
     List<PartitionRange> split(int size) {
         List<PartitionRange> pieces = new ArrayList<>();
+        // The counter is a long, because `size` can be Integer.MAX_VALUE.
         for (long first = from; first <= to; first += size) {
             pieces.add(new PartitionRange((int) first, (int) Math.min(to, first + size - 1)));
         }

@@ -64,6 +64,7 @@ final class VerificationText {
     private void writeOutages(Verification found) {
         Set<String> printedPeers = new HashSet<>();
         for (OutageDocument.PeerOutage outage : found.cuts()) {
+            // The outages are listed newest first, so this takes the latest outage of each peer.
             if (!outage.sinceStart() && printedPeers.add(outage.peer())) {
                 line(found.node() + " could not reach " + outage.peer() + " from " + outage.from() + " "
                         + howItEnded(outage) + (printedPeers.size() == 1 ? "; see murmur outages" : ""));
@@ -119,6 +120,7 @@ final class VerificationText {
     private static String conclusion(Verification found) {
         for (ConsensusVerificationText section : ConsensusVerificationText.of(found)) {
             String advice = section.conclusion(found.verdict());
+            // Use a section's advice only if no leaderless partition has the same verdict.
             if (advice != null && found.byVerdict().getOrDefault(found.verdict(), 0) == 0) {
                 return advice;
             }

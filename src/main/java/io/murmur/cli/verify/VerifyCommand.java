@@ -104,8 +104,8 @@ public final class VerifyCommand implements Callable<Integer> {
         String query = "/verify?partitions=" + part + "&read=" + !quick + "&all=" + json + "&ticket="
                 + RandomGenerator.getDefault().nextLong(1, Long.MAX_VALUE);
         Verification answer = server.get(query, StatusJson::readVerification);
-        // A Raft group can hold a whole namespace, which may be too much for one request. Repeat the request with the
-        // same ticket while it makes progress. The node continues where it stopped.
+        // A Raft group can hold a whole namespace, which may be too much for one request. Send the request again
+        // while it makes progress. The node recognizes the random ticket, and continues where it stopped.
         long rows = 0;
         while (rowsOfUnfinished(answer) > rows) {
             rows = rowsOfUnfinished(answer);
