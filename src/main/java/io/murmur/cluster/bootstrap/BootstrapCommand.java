@@ -4,7 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.ring.ClusterId;
 
-/// The commands of [BootstrapDecider].
+/// The inputs of [BootstrapDecider], the state machine with which a node forms or joins a cluster.
 public sealed interface BootstrapCommand {
 
     /// The process has read the bootstrap record of its data directory. This is the first command, and it is sent

@@ -87,6 +87,7 @@ final class BootstrapConflicts {
                     + " (id " + peer.node() + "); correct the address, or murmur.node.name there");
             return;
         }
+        // The settings and the vote of a node that the cluster is formed without do not matter.
         boolean counts = !terms.leftOut().contains(name);
         String difference = counts ? terms.differenceTo(heard.terms(), "on node " + name) : null;
         switch (heard.phase()) {
@@ -122,6 +123,7 @@ final class BootstrapConflicts {
 
     /// Checks that the data directory that proposed the cluster still exists.
     private void checkProposerExists(String voter, Proposal proposal) {
+        // Null if the proposer has not replied recently, so that nothing can be said about it.
         NodeId proposerNow = proposal.proposer().equals(self.name()) ? self.node() : heardIdOf(proposal.proposer());
         if (proposerNow != null && !proposerNow.equals(proposal.proposerId())) {
             reasons.add(voter + " has voted for " + proposal + ", but the data directory of " + proposal.proposer()
@@ -139,6 +141,8 @@ final class BootstrapConflicts {
 
     private void checkProposal(String name, Proposal proposal) {
         Proposal own = ownProposal();
+        // The peer has voted for a proposal that this data directory does not remember. That is possible only if a
+        // data directory was replaced by an older copy.
         if (own == null && proposal.proposerId().equals(self.node())) {
             reasons.add(oldCopyMessage(name, proposal, "nothing"));
         } else if (own != null && own.proposerId().equals(proposal.proposerId()) && !own.equals(proposal)) {
@@ -170,6 +174,7 @@ final class BootstrapConflicts {
     }
 
     private void checkCluster(String name, FormedCluster formed) {
+        // The id that the peer's cluster has for this node's name, or null if no member has that name.
         NodeId known = formed.idOf(self.name());
         if (known == null
                 && formed.lost().stream().anyMatch(lost -> lost.replacement().equals(self.name()))) {

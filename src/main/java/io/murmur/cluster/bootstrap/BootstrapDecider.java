@@ -158,11 +158,15 @@ public final class BootstrapDecider
         return viewOf(state).isForming();
     }
 
+    /// Starts a round of requests to all configured nodes, unless the bootstrap is over.
+    ///
+    /// @param hasNews whether the receivers should poll this node at once, because its phase may be new to them
     private void beginRound(BootstrapDraft draft, Now now, boolean hasNews) {
         if (!isForming(draft.state())) {
             return;
         }
         long millis = Math.max(limits.roundMillisMin(), draft.state().answers().nextMillis());
+        // The lowest bit is set because round 0 means that no round has begun.
         draft.record(new BootstrapEvent.RoundBegun(
                 random.nextLong() | 1, now.nanosAfterMillis(millis), Math.min(limits.roundMillisMax(), 2 * millis)));
         askAll(draft, hasNews);
@@ -194,6 +198,7 @@ public final class BootstrapDecider
         if (viewOf(state).isForming() && state.answers().round() != 0) {
             noticeRival(draft, question.from());
             if (question.news() && isConfiguredPeer(question.from().name())) {
+                // This request announces no news. Otherwise the two nodes would prompt each other forever.
                 ask(draft, question.from().name(), false);
             }
         }
@@ -203,6 +208,7 @@ public final class BootstrapDecider
         return !name.equals(self.name()) && terms.nodes().contains(name);
     }
 
+    /// Records a *rival*: a second data directory that uses the name of this node or of a peer.
     private void noticeRival(BootstrapDraft draft, Introduction sender) {
         PeerAnswers.Heard heard = draft.state().answers().inCurrentRound(sender.name());
         boolean claimsOwnName =
@@ -232,8 +238,10 @@ public final class BootstrapDecider
         }
     }
 
+    /// Asks a caller for its cluster, if that cluster could have a place for this node.
     private void callBack(BootstrapDraft draft, ClusterId cluster, String address, Now now) {
         BootstrapState state = draft.state();
+        // A member asks only while its cluster still consists of its founders, and so could be a duplicate.
         boolean needsAnswer = state.phase() instanceof BootstrapPhase.Member(var own)
                 ? !own.cluster().equals(cluster) && Founders.areAllMembers(own)
                 : isForming(state) && !state.answers().hasHeardOf(cluster);
@@ -301,6 +309,7 @@ public final class BootstrapDecider
             case BootstrapPhase.Proposed(var proposal, _) ->
                 firstOf(bar(view), view.isClear() ? form(state, proposal) : null);
             case BootstrapPhase.Voted(var proposal, _) ->
+                // A vote is final. Only tests switch the safeguard off, to show that voting twice is unsafe.
                 safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED) || !view.isClear()
                         ? null
                         : voteForAnother(state, proposal);

@@ -66,6 +66,7 @@ final class BootstrapView {
     /// configuration changes later. However, a configuration that names none of the other members belongs to
     /// another cluster.
     private @Nullable String conflictWith(FormedCluster formed) {
+        // After the first epoch, members may have been replaced, so the configured names prove nothing.
         if (formed.epoch() > 1) {
             return formed.nameOf(self.node()) == null ? BootstrapStatus.outside(self.node(), formed) : null;
         }
@@ -96,6 +97,7 @@ final class BootstrapView {
         if (!isOwn(state.record(), self) || !self.node().equals(formed.idOf(self.name()))) {
             return false;
         }
+        // A former member may enter only a later epoch of the cluster that it has left.
         return state.phase() instanceof BootstrapPhase.Member(var last)
                 ? last.cluster().equals(formed.cluster())
                         && last.epoch() < formed.epoch()

@@ -52,6 +52,7 @@ public final class Founders {
     public static @Nullable String addressOfLost(FormedCluster formed) {
         List<String> founders = formed.terms().members();
         FormedCluster.Member founder = founders.size() == 1 ? memberOrLostNamed(formed, founders.getFirst()) : null;
+        // A founder whose name or address belongs to a current member was not lost, or has been replaced.
         return founder == null
                         || founder.address().isEmpty()
                         || formed.members().stream()

@@ -51,6 +51,7 @@ public record PeerAnswers(
     }
 
     PeerAnswers begin(BootstrapEvent.RoundBegun begun) {
+        // Keep the replies of the round that ends now, and drop older ones.
         TreeMap<String, Heard> recent = new TreeMap<>(heard);
         recent.values().removeIf(entry -> entry.round() != round);
         TreeMap<String, Rival> recentRivals = new TreeMap<>(rivals);

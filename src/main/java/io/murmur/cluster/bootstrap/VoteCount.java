@@ -56,6 +56,7 @@ final class VoteCount {
     /// cluster while other nodes still belong to the first.
     boolean hasAll(List<FormedCluster.Member> counted) {
         int all = terms.members().size();
+        // Only tests switch the safeguard off, to show that a majority is unsafe.
         return counted.size() == all
                 || (!safeguards.has(Safeguard.FORMATION_NEEDS_ALL)
                         && counted.size() > all / 2

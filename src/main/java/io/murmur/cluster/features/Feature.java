@@ -1,6 +1,7 @@
 package io.murmur.cluster.features;
 
-/// Features that can be used only if every member supports them.
+/// Features that can be used only if every member supports them. The number of each is its feature level: a cluster
+/// uses the feature once all members have reached that level.
 public enum Feature {
     /// All slots of a consecutive range have the same first replica.
     SLOTS_IN_RUNS(1),

@@ -63,6 +63,7 @@ public final class FeatureAgreement {
         MemberLevels before = others.get(node);
         if (before != null) {
             others.put(node, new MemberLevels(boot, level.own(), Math.max(level.own(), before.supported())));
+            // The common level never falls, so a higher value from any member is valid.
             common = Math.max(common, level.common());
             databases |= level.databases();
             raise();
@@ -106,6 +107,7 @@ public final class FeatureAgreement {
     /// could misread messages and rows.
     public boolean isOutdated(NodeId member) {
         MemberLevels told = others.get(member);
+        // A level of 0 means that the process has not reported yet, or runs the first release.
         return told != null && told.supported() > 0 && told.supported() < common;
     }
 

@@ -29,13 +29,16 @@ record Bucket(List<DatedReport> reports, long hash) {
         next.addAll(reports);
         long sum = hash + hashOf(known);
         if (place < 0) {
+            // A negative position encodes the insertion point.
             next.add(-place - 1, known);
         } else {
+            // `set` returns the replaced report, whose hash leaves the sum.
             sum -= hashOf(next.set(place, known));
         }
         return new Bucket(List.copyOf(next), sum);
     }
 
+    /// Returns the position of the report about `origin`, or `-(insertion point) - 1` if there is none.
     private int placeOf(NodeId origin) {
         int low = 0;
         int high = reports.size() - 1;

@@ -35,6 +35,7 @@ public record DatedReport(Report report, long madeNanos) {
 
     boolean isNewerThan(DatedReport other) {
         int byVersion = report.version().compareTo(other.report.version());
+        // The times are subtracted, because a monotonic clock may overflow.
         return byVersion == 0 ? madeNanos - other.madeNanos < 0 : byVersion > 0;
     }
 }

@@ -154,6 +154,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
 
     private void answer(NodeId to, Summary summary, Now now, Outputs<Void> out) {
         boolean differs = summary.hash() != table.hash();
+        // The peer has replied with its bucket hashes, so list the versions in the buckets that differ.
         if (!summary.isOpening()) {
             if (differs) {
                 out.send(to, differing(summary, summary.buckets().count()));
@@ -162,10 +163,12 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
             BucketHashes buckets = table.hashes(table.bucketCount());
             out.send(to, summary(summary.correlation(), buckets, summary.fresh(), now));
         } else {
+            // The empty reply lets the peer measure the round trip time.
             out.send(to, new Delta(summary.correlation(), List.of(), List.of()));
         }
     }
 
+    /// Builds a digest of as many differing buckets as fit into one message.
     private Digest differing(Summary summary, int count) {
         BucketHashes mine = table.hashes(count);
         List<Integer> differing = new ArrayList<>();
@@ -192,6 +195,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
         return new Digest(summary.correlation(), count, List.copyOf(chosen), versions);
     }
 
+    /// Returns the reports that are newer here, and requests the reports that are newer on the digest's sender.
     private Delta answer(Digest digest, Now now) {
         TreeMap<NodeId, Version> theirs = new TreeMap<>();
         digest.versions().forEach(entry -> theirs.put(entry.origin(), entry.version()));
@@ -216,6 +220,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
 
     private boolean isMissing(NodeId origin, Version version) {
         if (origin.equals(self)) {
+            // A report about this node is never fetched. If its version is newer, this node issues a report above it.
             own.heard(version);
             return false;
         }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// is 2 KB for 10,000 members.
 public final class GossipTable {
 
+    /// The approximate size of one report version divided by the size of one bucket hash.
     private static final int BYTES_RATIO = 5;
 
     private final List<Bucket> buckets;
@@ -59,6 +60,7 @@ public final class GossipTable {
         Bucket[] next = buckets.toArray(new Bucket[0]);
         long before = next[index].hash();
         next[index] = next[index].put(known);
+        // The table's hash is the sum of the bucket hashes, so only the changed bucket's term is replaced.
         return new GossipTable(List.of(next), hash - before + next[index].hash());
     }
 
@@ -110,6 +112,7 @@ public final class GossipTable {
         if (count == buckets.size()) {
             Arrays.setAll(hashes, bucket -> buckets.get(bucket).hash());
         } else {
+            // The other node uses another number of buckets, so the reports are regrouped.
             for (DatedReport known : all()) {
                 hashes[Bucket.indexOf(known.origin(), count)] += Bucket.hashOf(known);
             }

@@ -21,6 +21,7 @@ final class RecentReports {
     /// The maximum total size of the reports that are sent without a request.
     private static final int BYTES_MAX = 1_024;
 
+    /// For each node, the round in which its newest report arrived; the oldest arrival comes first.
     private final LinkedHashMap<NodeId, Long> learntInRound = new LinkedHashMap<>();
     private long round;
 

@@ -30,6 +30,7 @@ final class ReportSelection {
         int bytes = 0;
         boolean drawn = false;
         for (int next = 0; next < rest.size(); next++) {
+            // Half of the message is full, so the remaining candidates are taken in random order.
             if (!drawn && bytes > bytesMax / 2) {
                 drawn = true;
                 shuffle(rest.subList(next, rest.size()));
@@ -55,6 +56,7 @@ final class ReportSelection {
         return shuffled;
     }
 
+    /// Shuffles the list in place, with the Fisher-Yates algorithm.
     private <T> void shuffle(List<T> all) {
         for (int last = all.size() - 1; last > 0; last--) {
             Collections.swap(all, last, random.nextInt(last + 1));

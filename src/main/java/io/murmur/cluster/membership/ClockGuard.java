@@ -9,12 +9,13 @@ import java.util.List;
 
 /// Detects whether this node's wall clock is wrong, by comparing it with the clocks of the other members.
 ///
-/// The clock is off if it is ahead of more than half of all members by more than `guardMillis`, or equally far behind
-/// more than half of them. This node itself, and any member without a recent heartbeat, counts as neither ahead nor
+/// The clock is *skewed* if it is far ahead of a majority of all members, or far behind a majority. "Far" means more
+/// than `guardMillis`. This node itself, and any member without a recent heartbeat, counts as neither ahead nor
 /// behind.
 final class ClockGuard {
 
     private final long guardMillis;
+    /// How far this node's clock is ahead of a majority of the members; negative if it is behind.
     private long leadMillis;
 
     ClockGuard(long guardMillis) {
@@ -41,9 +42,12 @@ final class ClockGuard {
             }
         }
         Collections.sort(leads);
+        // `lead` is the amount by which this clock is ahead of a majority, and `trail` the negative amount by which
+        // it is behind one. At most one of them is not zero.
         long lead = leads.size() < needed ? 0 : Math.max(0, leads.get(leads.size() - needed));
         long trail = leads.size() < needed ? 0 : Math.min(0, leads.get(needed - 1));
         long next = lead + trail;
+        // Ignore small changes, because each change publishes a new membership view.
         if (isOff(next) != isOff(leadMillis) || Math.abs(next - leadMillis) >= MembershipView.LEAD_STEP_MILLIS) {
             leadMillis = next;
         }

@@ -56,6 +56,7 @@ final class ClockOffsetWindow {
     /// Returns how far this node's clock is ahead, in milliseconds. May be called only while [#isKnown] is true.
     long leadMillis(Now now) {
         rotateBuckets(now);
+        // (own wall clock - own monotonic clock) + (own monotonic clock - peer's wall clock)
         return now.ownMillis() - monotonicMillis(now.nanos()) + Math.min(current, previous);
     }
 
@@ -76,6 +77,7 @@ final class ClockOffsetWindow {
     private void rotateBuckets(Now now) {
         long age = now.nanos() - bucketStarted;
         if (isEmpty() || age >= bucketNanos) {
+            // After a whole window, even the current bucket is too old to keep.
             previous = age < 2 * bucketNanos ? current : NONE;
             current = NONE;
             bucketStarted = now.nanos();

@@ -17,6 +17,7 @@ final class MedianClock {
 
     private final MembershipLimits limits;
     private TimeOfDay time = new TimeOfDay(0, 0, 0);
+    /// The wall clock minus the monotonic clock at the last tick. It jumps after a suspension.
     private long baseMillis;
     private long compareFromNanos;
 
@@ -46,6 +47,7 @@ final class MedianClock {
     }
 
     void compare(Collection<PeerState> peers, Now now) {
+        // A lead is how far this node's clock is ahead of a member's clock. The 0 stands for this node itself.
         List<Long> leads = new ArrayList<>(List.of(0L));
         for (PeerState peer : peers) {
             if (peer.clock().wasEverHeard()) {
@@ -53,6 +55,7 @@ final class MedianClock {
             }
         }
         Collections.sort(leads);
+        // The smaller of the two middle leads belongs to the later of the two middle clocks.
         long latestLead = leads.get((leads.size() - 1) / 2);
         boolean isDelay = latestLead > 0 && latestLead <= limits.guardMillis();
         TimeOfDay next = new TimeOfDay(

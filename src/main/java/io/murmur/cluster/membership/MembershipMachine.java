@@ -180,6 +180,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
             }
             case HeartbeatVerdict.Refused refused -> {
                 if (peer != null && refused.reason() == HeartbeatVerdict.Reason.COPIED_VOLUME) {
+                    // This may be a quick restart, so it is reported only if the known process sends another
+                    // heartbeat.
                     peer.suspect(refused);
                 } else if (heartbeat.epoch() <= formed.epoch()
                         || !heartbeat.cluster().equals(formed.cluster())) {
@@ -305,6 +307,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private void publishChange(Now now, Outputs<Void> out) {
         List<MemberView> members = new ArrayList<>(peers.size() + 1);
         for (FormedCluster.Member member : formed.members()) {
+            // Only this node itself has no peer state. It always counts as reachable.
             PeerState peer = peers.get(member.node());
             members.add(
                     peer == null

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record MembershipView(long version, List<MemberView> members, Clock clock, TimeOfDay time, boolean isConfirmed)
         implements MembershipNotice {
 
-    /// The difference between this node's wall clock and those of the other members. While its clock is off, the
-    /// node should not create events.
+    /// The difference between this node's wall clock and those of the other members. While its clock is skewed, the
+    /// node should not create events (writes to leaderless namespaces).
     ///
     /// @param isOff whether the clock differs from more than half of all members by more than
     ///     [MembershipLimits#guardMillis], in the same direction

@@ -19,6 +19,7 @@ final class PeerState {
     private final FormedCluster.Member member;
     private final long ownBoot;
     private final long silenceNanos;
+    /// How long the member may report that it gets no heartbeats from this process before it counts as unreachable.
     private final long doubtNanos;
     private final ClockOffsetWindow clock;
     private @Nullable Heartbeat last;
@@ -154,6 +155,7 @@ final class PeerState {
                         member.node(),
                         member.name(),
                         last.self(),
+                        // The member is reachable only if messages arrive in both directions.
                         isHeard(now) && hasHeardUsLately(last, now),
                         last.endpoints(),
                         last.contact().joined(),

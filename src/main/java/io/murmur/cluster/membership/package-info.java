@@ -7,7 +7,7 @@
 ///
 /// - Routing and hinted handoff ask which members are reachable.
 /// - Frames are addressed to the incarnation and boot number in the view.
-/// - A node creates no events while its clock is off.
+/// - A node creates no events while its clock is skewed.
 /// - Values expire by the clock of the majority ([TimeOfDay]).
 ///
 /// Invariants:

@@ -59,6 +59,8 @@ public record Namespace(
         return ordered(name, majority, ReplicationProtocol.PAXOS, false, CommitProtocol.OFF);
     }
 
+    /// Returns a `raft` or `paxos` namespace. Its writes are always synced (`true`) and its quorums never sloppy
+    /// (`false`). The conflict rule and the read repair are placeholders, which only leaderless protocols use.
     private static Namespace ordered(
             String name, int majority, ReplicationProtocol protocol, boolean together, CommitProtocol commit) {
         return new Namespace(

@@ -45,6 +45,7 @@ public final class Namespaces implements NamespaceSource {
         this.fallback = fallback;
         this.named = List.copyOf(named);
         this.all = Stream.concat(Stream.of(fallback), this.named.stream()).toList();
+        // A reserved namespace that exists is found by its index. One that is being added is found by its prefix.
         this.reservedPlace = all.stream().map(Namespace::name).toList().indexOf(reserved);
         this.reservedPrefix = reserved == null || reservedPlace >= 0 ? null : prefixOf(reserved);
         this.prefixes = new ArrayList<>(named.size());
@@ -104,6 +105,7 @@ public final class Namespaces implements NamespaceSource {
     /// Returns the smallest W with which a write may have been acknowledged, unless its client asked for a smaller
     /// one.
     public int writeQuorumMin() {
+        // While a plan changes the quorums, the earlier ones are not known here, so assume the smallest.
         return isChanging
                 ? 1
                 : all.stream().mapToInt(Namespace::writeQuorum).min().orElse(1);
@@ -161,6 +163,7 @@ public final class Namespaces implements NamespaceSource {
     public int placeOf(Key key) {
         for (int i = 0; i < prefixes.size(); i++) {
             if (hasPrefix(key, prefixes.get(i))) {
+                // Index 0 is the default namespace, which has no prefix.
                 return i + 1;
             }
         }
@@ -169,6 +172,7 @@ public final class Namespaces implements NamespaceSource {
 
     private static boolean hasPrefix(Key key, byte[] prefix) {
         byte[] bytes = key.bytes();
+        // The name of a key starts after the bytes that encode its numbered database.
         int to = key.nameAt() + prefix.length;
         return bytes.length >= to && Arrays.equals(bytes, key.nameAt(), to, prefix, 0, prefix.length);
     }

@@ -11,7 +11,8 @@ import io.murmur.machine.dialogue.Quorums;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Applies the changes of a draft to the next epoch.
+/// Applies the changes of a *draft* to the next epoch. The draft is the list of changes that operators have requested
+/// with `murmur plan`, but not yet committed.
 
 final class Changes {
 
@@ -63,6 +64,7 @@ final class Changes {
                 Orders.requireFree(change.value(), name, next);
                 next.put(next.member(name).at(change.value(), true));
             }
+            // These changes need no edit of the members. The new plan executes them.
             case REPLICAS, NAMESPACE, BALANCE -> {}
         }
     }
@@ -114,6 +116,7 @@ final class Changes {
 
     private void replace(String name, String replacementName) {
         Member was = lose(name, replacementName);
+        // If the replacement has not asked to join yet, it gets the zone and the weight when it is admitted.
         if (next.members.containsKey(replacementName)) {
             next.put(waiting(replacementName).placed(was.zone(), was.weight()).in(State.ACTIVE));
         }

@@ -102,6 +102,7 @@ final class NextEpoch {
             throw new PlanRefused("each partition needs " + wanted.replicas() + " replicas, and " + holders.size()
                     + " nodes would hold data; let another node join first, or plan fewer replicas");
         }
+        // Plan from the map as it will be once the moves in progress have ended.
         PartitionMap base = new PartitionMap(
                 last.epoch() + 1,
                 last.partitionMap().partitions(),
@@ -117,6 +118,7 @@ final class NextEpoch {
                 all,
                 target,
                 wanted,
+                // New rules take effect only after every member has caught up.
                 wanted.equals(rules)
                         ? List.of()
                         : members.values().stream().map(Member::node).toList(),
@@ -172,9 +174,11 @@ final class NextEpoch {
         long staying = candidates.stream()
                 .filter(member -> member.state() != State.LEAVING)
                 .count();
+        // Members that are leaving are used only to reach three stewards.
         int count = FormedCluster.Stewards.countAmong((int) Math.min(candidates.size(), Math.max(staying, 3)));
         List<Member> chosen = new ArrayList<>();
         while (chosen.size() < count) {
+            // Prefer a member that stays, then one from the least used zone, then a current steward.
             Member best = Collections.min(
                     candidates,
                     Comparator.comparing((Member member) -> member.state() == State.LEAVING)

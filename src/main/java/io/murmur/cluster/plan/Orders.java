@@ -31,6 +31,7 @@ public final class Orders {
     public static FormedCluster draft(FormedCluster last, Viewpoint viewpoint, List<Planning.Change> changes) {
         NextEpoch next = new NextEpoch(last, viewpoint);
         for (Planning.Change change : changes) {
+            // A new change replaces an earlier one of the same kind for the same name.
             next.draft.removeIf(
                     other -> other.kind() == change.kind() && other.name().equals(change.name()));
             next.draft.add(change);
@@ -39,6 +40,7 @@ public final class Orders {
             throw new PlanRefused("a draft has at most " + DRAFT_MAX + " changes; commit these first");
         }
         FormedCluster drafted = next.finish();
+        // The result is not needed: the preview throws if the draft could not be committed.
         var _ = preview(drafted, viewpoint);
         return drafted;
     }
@@ -129,6 +131,8 @@ public final class Orders {
         if (next.sets.stream().allMatch(set -> set.nodes().size() == old.replicas())) {
             next.end("The last plan was aborted: " + Steps.describe(plan) + ".");
         } else {
+            // Some partitions already have the new number of replicas. Pretend that the plan's rules are active, and
+            // start a plan back to the old ones.
             next.rules = plan.rules();
             next.plan = null;
             next.planTowards(List.of(new Planning.Change(Planning.Kind.REPLICAS, "", "" + old.replicas(), old)), old);

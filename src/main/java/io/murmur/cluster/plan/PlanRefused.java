@@ -7,6 +7,7 @@ public final class PlanRefused extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public PlanRefused(String reason) {
+        // A refusal is an expected result, so it needs no stack trace.
         super(reason, null, false, false);
     }
 }

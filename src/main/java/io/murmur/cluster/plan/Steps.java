@@ -28,8 +28,11 @@ public final class Steps {
 
     /// The result of the search for keys in the namespace that is being added or changes its protocol.
     public enum Prefix {
+        /// The search has not finished.
         UNKNOWN,
+        /// The namespace has no keys.
         FREE,
+        /// The namespace has keys.
         USED
     }
 

@@ -66,6 +66,7 @@ final class Balance {
             if (step != IMPOSSIBLE && cost[node] + step < cost[next]) {
                 cost[next] = cost[node] + step;
                 via[next] = node;
+                // Free moves go to the front, so that the queue stays sorted by cost (0-1 breadth-first search).
                 if (step == 0) {
                     frontier.addFirst(next);
                 } else {

@@ -205,6 +205,7 @@ public final class ClusterState {
     public List<NodeId> fallbacksOf(int partition) {
         List<NodeId> replicas = replicasOf(partition).nodes();
         List<NodeId> fallbacks = new ArrayList<>(place.nodes());
+        // Rotate the list so that it begins with the node after the first replica.
         Collections.rotate(fallbacks, -1 - fallbacks.indexOf(replicas.getFirst()));
         fallbacks.removeIf(replicasOf(partition)::involves);
         return fallbacks;
@@ -245,6 +246,7 @@ public final class ClusterState {
             out.i64(replica.bits()).i64(incarnation);
         }
         long digest = XxHash64.hash(out.buffer(), 0, out.size(), 0);
+        // The value 0 is reserved for "unknown".
         return digest == UNKNOWN ? 1 : digest;
     }
 

@@ -80,6 +80,7 @@ public final class ContactOrder {
         int[] left = shares(partitions.length, unreachable);
         for (int i = 0; i < partitions.length; i++) {
             int partition = partitions[i];
+            // The contact of the preceding partition is preferred, because choosing it continues a range.
             int neighbour = firstBefore(partition, unreachable);
             long highest = Long.MIN_VALUE;
             for (int node : replicas[partition]) {
@@ -117,6 +118,7 @@ public final class ContactOrder {
         return runLengths;
     }
 
+    /// Returns how many of `partitions` partitions each node should take. The first nodes take the remainder.
     private int[] shares(int partitions, int unreachable) {
         int[] shares = new int[nodes.size()];
         int living = unreachable == NONE ? shares.length : shares.length - 1;

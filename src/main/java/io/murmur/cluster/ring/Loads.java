@@ -1,6 +1,7 @@
 package io.murmur.cluster.ring;
 
-/// The current and the intended number of replicas of each node. It is a live view of the arrays of [Planner].
+/// The current number of replicas of each node (its *load*), and the number that it should have (its *quota*). Both
+/// arrays belong to [Planner], which keeps changing them.
 final class Loads {
 
     private final int[] load;

@@ -21,6 +21,7 @@ final class MapFormat {
     /// The format of a map without moves, whose replica lists all have the same length. Every version can read it.
     private static final int SETTLED = 1;
 
+    /// The format that also stores the length and the move of each replica list.
     private static final int MOVING = 2;
     private static final int REPLICAS_MAX = 64;
     private static final int NODES_MAX = 4096;
@@ -49,6 +50,7 @@ final class MapFormat {
             if (!isSettled) {
                 write(entry.move(), nodes, out.varint(entry.nodes().size()));
             }
+            // Each id is stored once, in the sorted list above. The replica lists contain indexes into that list.
             entry.nodes().forEach(node -> out.varint(Collections.binarySearch(nodes, node)));
         }
         return out.i32(checksum(out.buffer(), out.size())).toByteArray();
@@ -63,6 +65,7 @@ final class MapFormat {
         }
     }
 
+    /// Returns the node's index in `nodes` plus one, or 0 for no node.
     private static int numberOf(@Nullable NodeId node, List<NodeId> nodes) {
         return node == null ? 0 : 1 + nodes.indexOf(node);
     }

@@ -52,6 +52,7 @@ final class MinCostFlow {
     }
 
     boolean carries(int edge) {
+        // Flow on an edge shows as capacity of its reverse edge.
         return residual[edge ^ 1] > 0;
     }
 
@@ -97,6 +98,9 @@ final class MinCostFlow {
         return isBetter;
     }
 
+    /// Sends one unit from `from` to `sink` along a cheapest path, and returns whether there was one.
+    ///
+    /// @param untried for each vertex, the first edge that has not proved useless in this round
     private boolean sendOne(int from, int sink, int[] untried) {
         if (from == sink) {
             return true;
@@ -104,6 +108,7 @@ final class MinCostFlow {
         for (; untried[from] != NONE; untried[from] = nextEdge[untried[from]]) {
             int edge = untried[from];
             int to = target[edge];
+            // Requiring a greater depth keeps the search out of cycles whose cost is zero.
             boolean isOnPath =
                     residual[edge] > 0 && distance[to] == distance[from] + cost[edge] && depth[to] == depth[from] + 1;
             if (isOnPath && sendOne(to, sink, untried)) {

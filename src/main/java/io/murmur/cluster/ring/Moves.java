@@ -55,6 +55,7 @@ public final class Moves {
         for (int partition = 0; partition < sets.size(); partition++) {
             PartitionMap.ReplicaSet before = map.replicaSets().get(partition);
             PartitionMap.ReplicaSet begun = before.move() == null ? begun(before, target.replicasOf(partition)) : null;
+            // Only the order of the replicas changes, which needs no copying.
             if (begun != null && begun.move() == null) {
                 sets.set(partition, begun);
             } else if (begun != null && freeSlots > 0 && self.equals(begun.catchingUp())) {
@@ -65,6 +66,8 @@ public final class Moves {
         return sets;
     }
 
+    /// Returns the partition's replica list after the next stage of its move, or the unchanged list if the move
+    /// cannot advance yet.
     private PartitionMap.ReplicaSet advanced(int partition, NodeId self, Done done) {
         PartitionMap.ReplicaSet set = map.replicaSets().get(partition);
         Move move = set.move();
@@ -79,6 +82,7 @@ public final class Moves {
             boolean cannotWait = isLost(move.leaving()) || !Collections.disjoint(set.nodes(), lost);
             return isEmpty || cannotWait ? new PartitionMap.ReplicaSet(epoch, set.nodes()) : set;
         } else if (isLost(set.catchingUp())) {
+            // The node that should catch up is lost, so the move is cancelled.
             return new PartitionMap.ReplicaSet(epoch, set.nodes());
         } else if (!self.equals(set.catchingUp())
                 || !current.equals(done.caughtUp().get(partition))) {
@@ -126,6 +130,7 @@ public final class Moves {
                 .orElse(null);
         NodeId leaving = set.nodes().stream()
                 .filter(node -> !wanted.contains(node))
+                // `false` sorts first, so a lost node is chosen if there is one.
                 .min(Comparator.comparing(node -> !lost.contains(node)))
                 .orElse(null);
         if (joining == null && leaving == null) {

@@ -50,6 +50,8 @@ public final class Placement {
     /// For each zone, the indexes of its nodes in `members`.
     private final List<List<Integer>> zones = new ArrayList<>();
 
+    /// The maximum number of replicas of one partition in one zone: the smallest limit with which all N replicas
+    /// fit.
     private final int perZoneMax;
 
     private Placement(PartitionMap old, List<Member> members, int replicas) {
@@ -93,6 +95,8 @@ public final class Placement {
     /// Returns how many replicas each node should have. Replicas that exceed the limit of a node or a zone go to
     /// the others.
     private double[] shares() {
+        // Water filling: raise a common level of replicas per unit of weight until all replicas are placed. Then
+        // divide each zone's amount among its nodes in the same way.
         double level = levelOf(
                 (double) partitions * replicas,
                 one -> zones.stream().mapToDouble(zone -> heldBy(zone, one)).sum());
@@ -143,6 +147,7 @@ public final class Placement {
         MinCostFlow flow = network(shares(), partitions * (1 + limited), partitions * (1 + limited + count));
         int vertex = vertexOf(count);
         int[][] edges = new int[partitions][count];
+        // The flow prefers later edges, so the partitions are added in reverse order.
         for (int partition = partitions - 1; partition >= 0; partition--) {
             int own = vertex++;
             flow.add(SOURCE, own, replicas, 0);
@@ -152,6 +157,7 @@ public final class Placement {
                     flow.add(own, from, perZoneMax, 0);
                 }
                 for (int place : zone) {
+                    // Keeping a replica is free, and copying one costs 1.
                     int cost = old.isReplica(members.get(place).node(), partition) ? 0 : 1;
                     edges[partition][place] = flow.add(from, vertexOf(place), 1, cost);
                 }
@@ -183,6 +189,7 @@ public final class Placement {
         return flow;
     }
 
+    /// Chooses the first replica of each partition with a second flow, and builds the map.
     private PartitionMap ordered(List<List<Integer>> chosen) {
         int[] loads = new int[members.size()];
         chosen.forEach(places -> places.forEach(place -> loads[place]++));

@@ -25,6 +25,7 @@ public final class Planner {
     public static PartitionMap first(List<NodeId> members, Partitions partitions, int replicas) {
         List<NodeId> nodes = List.copyOf(new TreeSet<>(members));
         requireEnough(nodes.size(), replicas);
+        // One row for each partition, and one column for each node.
         boolean[][] owns = new boolean[partitions.count()][nodes.size()];
         int[] load = new int[nodes.size()];
         int[] quota = quotas(load, partitions.count() * replicas);
@@ -84,6 +85,7 @@ public final class Planner {
                 : Long.compareUnsigned(tieBreak(partition, nodes.get(node)), tieBreak(partition, nodes.get(than))) < 0;
     }
 
+    /// Returns a hash of the partition and the node, which breaks ties in the same way on all nodes.
     private static long tieBreak(int partition, NodeId node) {
         byte[] bytes = new byte[Long.BYTES];
         for (int i = 0; i < bytes.length; i++) {
@@ -95,6 +97,7 @@ public final class Planner {
     private static int moveReplica(boolean[][] owns, int from, int to, boolean apply) {
         for (boolean[] row : owns) {
             if (row[from] && !row[to]) {
+                // In a dry run, these assignments leave the row as it is.
                 row[from] = !apply;
                 row[to] = apply;
                 return 0;

@@ -59,6 +59,7 @@ public record Replicas(
         if (!isJoint || old < Quorums.majorityOf(voters.size())) {
             return old >= Quorums.majorityOf(voters.size());
         }
+        // The old list has a majority. In the joint stage, the new list needs one too.
         int size = voters.size() + (joining == null ? 0 : 1) - (leaving == null ? 0 : 1);
         return old + countOf(joining, counts) - countOf(leaving, counts) >= Quorums.majorityOf(size);
     }

@@ -36,6 +36,7 @@ public record BootstrapRecord(String name, NodeId node, BootstrapPhase phase) {
     ///
     /// @throws MalformedBytes when the bytes are not a record, damaged, or of a format this version does not know
     public static BootstrapRecord decode(byte[] encoded) {
+        // The last four bytes are the checksum of all bytes before them.
         int length = encoded.length - Integer.BYTES;
         if (length < MAGIC.length) {
             throw new MalformedBytes("a bootstrap record is longer than " + encoded.length + " bytes");

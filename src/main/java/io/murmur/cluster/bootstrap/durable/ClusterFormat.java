@@ -20,6 +20,7 @@ import java.util.function.Function;
 final class ClusterFormat {
 
     private static final int LIST_MAX = 1 << 16;
+    /// The states of a member. A state is stored as its index in this list, so the order must not change.
     private static final List<State> STATES = List.of(State.WAITING, State.ACTIVE, State.LEAVING);
 
     private ClusterFormat() {}
@@ -54,6 +55,7 @@ final class ClusterFormat {
             }
             List<Member> members = new ArrayList<>();
             names.forEach(member -> members.add(readRest(member, in)));
+            // Java evaluates arguments from left to right, which is the order of the stored fields.
             return new FormedCluster(
                     cluster,
                     terms,
@@ -77,6 +79,7 @@ final class ClusterFormat {
         return new Member(Texts.read(in), new NodeId(in.i64()));
     }
 
+    /// Writes the fields of a member that the first epoch does not have.
     private static void writeRest(Member member, BytesWriter out) {
         Texts.write(out, member.address());
         Texts.write(out.u8(member.isAddressFixed() ? 1 : 0), member.zone());
@@ -84,6 +87,7 @@ final class ClusterFormat {
     }
 
     private static Member readRest(Member named, BytesReader in) {
+        // `count(max)` reads a number from 0 to `max`, so `count(1)` reads a flag.
         return named.at(Texts.read(in), in.count(1) == 1)
                 .placed(Texts.read(in), in.count(Integer.MAX_VALUE))
                 .in(STATES.get(in.count(STATES.size() - 1)));

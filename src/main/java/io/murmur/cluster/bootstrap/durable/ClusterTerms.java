@@ -78,6 +78,7 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
             String name = names.get(at);
             if (name.isBlank() || name.length() > NAME_MAX) {
                 return key + " has the name \"" + name + "\"; names have 1 to " + NAME_MAX + " characters";
+            // The names are sorted, so duplicates are neighbours.
             } else if (at > 0 && name.equals(names.get(at - 1))) {
                 return key + " is " + names + "; it names " + name + " twice, but each name must be unique";
             }

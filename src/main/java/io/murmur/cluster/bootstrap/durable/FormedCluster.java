@@ -129,6 +129,8 @@ public record FormedCluster(
                 members,
                 partitionMap,
                 new Rules(terms.replicas(), terms.settings()),
+                // The first stewards are the members with the lowest names. No proposal or recovery precedes them,
+                // hence the zeros.
                 new Stewards(
                         members.stream()
                                 .map(Member::node)

@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Parses the settings of namespaces in the form in which a cluster stores them ([ClusterTerms#settings]): entries of
-/// the form `name{key=value,...}`, separated by spaces.
+/// Parses the settings of namespaces in the form in which a cluster stores them ([ClusterTerms#settings]). The text
+/// consists of entries of the form `name{key=value,...}`, separated by spaces, such as `default{protocol=active}
+/// orders{protocol=raft,together=off}`.
 ///
 /// The suffix [#WITH_DATABASES] marks a cluster that has had numbered databases from the beginning. It looks like an
 /// entry, but with a name that no namespace can have.
@@ -57,6 +58,7 @@ public final class SettingsText {
     public static List<String> namesIn(String text) {
         return Stream.of(text.split(" ", -1))
                 .map(one -> one.substring(0, Math.max(0, one.indexOf('{'))))
+                // The entry named ":" is the suffix for databases, and not a namespace.
                 .filter(name -> !name.isEmpty() && !name.equals(":"))
                 .toList();
     }

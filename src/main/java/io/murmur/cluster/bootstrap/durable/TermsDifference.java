@@ -66,6 +66,7 @@ public record TermsDifference(String key, String here, String there) {
     private static void compareNamespaces(String here, String there, List<TermsDifference> found) {
         var ours = SettingsText.parse(here);
         var theirs = SettingsText.parse(there);
+        // A text that cannot be parsed may be a hash. Show both texts around their first difference.
         if (ours.isEmpty() || theirs.isEmpty()) {
             int at = commonLength(here, there);
             found.add(new TermsDifference("murmur.namespaces", shown(here, at), shown(there, at)));

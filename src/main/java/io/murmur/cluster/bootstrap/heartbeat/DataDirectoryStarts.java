@@ -17,7 +17,8 @@ public record DataDirectoryStarts(List<Start> all) {
 
     /// One start of a process.
     ///
-    /// @param progress the directory's progress when the process opened it, as in [OwnProgress]
+    /// @param boot the boot number, a random number that identifies the process
+    /// @param progress the number of writes that were known to be on disk when the process opened the directory
     public record Start(long boot, long progress) {}
 
     public DataDirectoryStarts {
@@ -36,9 +37,11 @@ public record DataDirectoryStarts(List<Start> all) {
     boolean lacksWrites(long boot, long synced) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).boot() == boot) {
+                // The next start shows how much of that process's writes the directory has kept.
                 return i + 1 < all.size() && all.get(i + 1).progress() < synced;
             }
         }
+        // The process is not in the history. If it ran before the oldest start, that start must include its writes.
         return !all.isEmpty() && all.getFirst().progress() < synced;
     }
 

@@ -45,6 +45,7 @@ public record DuplicateNodeDetector(ObservedAddress self) {
     ///
     /// @param starts the starts on this node's data directory, ending with the start of this process
     public Step own(ObservedAddress other, DataDirectoryStarts starts) {
+        // This process's own announcement has come back, with the address at which another node expects it.
         if (other.boot() == self.boot()) {
             return other.address().equals(self.address()) ? new Step.Found() : new Step.Misplaced(other.address());
         } else if (other.met() == self.boot() && isLaterThan(other, starts)) {

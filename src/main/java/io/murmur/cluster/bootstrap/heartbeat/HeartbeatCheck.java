@@ -77,6 +77,8 @@ public final class HeartbeatCheck {
                 known != null && known.last().incarnation() != peer.incarnation());
     }
 
+    /// Returns whether the sender uses the data directory of another running process: this process, or one whose
+    /// heartbeats still arrive. A new boot number after a silence is only a restart.
     private boolean isCopy(Introduction peer, @Nullable Known known) {
         boolean claimsOwnId = peer.node().equals(self.node()) && peer.boot() != self.boot();
         return claimsOwnId

@@ -5,11 +5,12 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.durable.Texts;
 import io.murmur.machine.Message;
 
-/// A [LinkOffered] that also has the IP address of the sender. A restarted pod has a new address, and DNS may return
-/// the old one for half a minute.
+/// Announces the IP address and the port on which the sender accepts links, the TCP connections that carry frames
+/// between nodes. Unlike [LinkOffered], it does not depend on DNS. A restarted pod has a new address, and DNS may
+/// return the old one for half a minute.
 ///
 /// @param address an IP address; not validated
-/// @param port as in [LinkOffered]
+/// @param port the port, from 1 to 65535
 public record LinkAt(String address, int port) implements Message {
 
     public void writeTo(BytesWriter out) {

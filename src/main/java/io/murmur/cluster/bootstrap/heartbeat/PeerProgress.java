@@ -4,12 +4,13 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.message.Introduction;
 
-/// The progress of another node's data directory, as this node remembers it. A node cannot detect by itself that its
-/// whole data directory was restored from an old copy. Its peers can, because they remember a higher progress.
+/// The progress of another node's data directory, as this node remembers it. The *progress* counts the writes that
+/// are known to be on disk. A node cannot detect by itself that its whole data directory was restored from an old
+/// copy. Its peers can, because they remember a higher progress.
 ///
 /// @param incarnation the incarnation of the data directory
 /// @param boot the boot number of the process that reported the highest progress
-/// @param synced that progress, as in [OwnProgress]
+/// @param synced that highest progress
 public record PeerProgress(long incarnation, long boot, long synced) {
 
     /// The value for a node whose progress is unknown.

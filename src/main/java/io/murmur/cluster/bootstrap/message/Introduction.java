@@ -9,7 +9,7 @@ import io.murmur.machine.NodeId;
 ///
 /// @param name the configured name (`murmur.node.name`)
 /// @param node the id of the data directory
-/// @param incarnation the incarnation of the data directory, as in `leaderless.version.ActorId`
+/// @param incarnation a random number that changes whenever the data directory has lost data
 /// @param boot the *boot number*, which is chosen at random at each start of the process
 public record Introduction(String name, NodeId node, long incarnation, long boot) {
 

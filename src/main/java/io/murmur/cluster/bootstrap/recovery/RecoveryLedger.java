@@ -30,7 +30,9 @@ public final class RecoveryLedger {
     private final NodeId self;
     private final long incarnation;
     private final Safeguards safeguards;
+    /// For each node, the incarnation that has last sent a recovery message.
     private final TreeMap<NodeId, Long> heard = new TreeMap<>();
+    /// For each node, the incarnation that is known to have stored the current recovery.
     private final TreeMap<NodeId, Long> holders = new TreeMap<>();
     private Recovery known;
 
@@ -65,10 +67,13 @@ public final class RecoveryLedger {
             return new Finding.Nothing();
         }
         holders.put(from, peerIncarnation);
+        // Both nodes have the same recovery. Add the replacements that only the sender knows.
         Recovery all = known;
         for (var replacement : received.seated().entrySet()) {
             all = all.isVacant(replacement.getKey()) ? all.with(replacement.getKey(), replacement.getValue()) : all;
         }
+        // A sender that has the recovery, although its former data directory was declared lost, is a replacement
+        // itself.
         all = all.isVacant(from) ? all.with(from, peerIncarnation) : all;
         return all.equals(known) ? new Finding.Nothing() : new Finding.News(all);
     }

@@ -58,6 +58,7 @@ public final class BucketHashes {
     }
 
     static void checkCount(int count) {
+        // Zero is allowed too: it stands for a message without bucket hashes.
         if (Integer.bitCount(count) > 1) {
             throw new MalformedBytes(count + " buckets: it must be a power of two");
         }

@@ -109,6 +109,7 @@ public sealed interface GossipMessage extends Message {
     }
 
     private static <T> List<T> list(BytesReader in, int bytesMin, Function<BytesReader, T> reader) {
+        // Limiting the count by the remaining bytes keeps a corrupt message from causing a huge allocation.
         int count = in.count(in.remaining() / bytesMin);
         List<T> all = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
