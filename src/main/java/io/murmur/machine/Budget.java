@@ -54,11 +54,13 @@ public final class Budget {
     private void fill(Now now) {
         long nanos = now.nanos() - filledNanos;
         if (!isStarted || nanos >= NANOS_PER_SECOND) {
+            // The bucket may be overdrawn, so a second's worth of bytes does not always fill it.
             bytes = isStarted ? Math.min(bytesPerSecond, bytes + bytesPerSecond) : bytesPerSecond;
             isStarted = true;
             filledNanos = now.nanos();
         } else {
             long earned = (long) ((double) nanos / NANOS_PER_SECOND * bytesPerSecond);
+            // The time advances only with a whole byte, so that frequent calls do not round the rate down to zero.
             if (earned > 0) {
                 bytes = Math.min(bytesPerSecond, bytes + earned);
                 filledNanos = now.nanos();

@@ -4,6 +4,7 @@ package io.murmur.machine.dialogue;
 /// number of its request. Mutable.
 public final class Correlations {
 
+    /// The high bits that all correlations of this dialogue share.
     private final long first;
     private long lastUsed;
 
@@ -20,6 +21,7 @@ public final class Correlations {
     ///
     /// @param count a power of two; the result is divisible by it
     public long next(int count) {
+        // Round up to the next multiple of `count` above `lastUsed`. `-count` is a mask that clears the low bits.
         long next = (lastUsed + count) & -count;
         lastUsed = next + count - 1;
         return first | (next & DialogueTable.REQUEST_MASK);

@@ -65,6 +65,7 @@ public final class DialogueTable {
 
     /// Returns the numbers for a temporary dialogue.
     public Correlations open() {
+        // Temporary dialogues cycle through the numbers above the permanent ones.
         return correlationsOf(permanent + opened++ % (DIALOGUES_MAX - permanent));
     }
 

@@ -84,6 +84,7 @@ public final class Poll {
         if (!now.hasReached(retryAtNanos)) {
             return false;
         }
+        // A timeout of the last attempt makes the status `IMPOSSIBLE`, so that no retry follows.
         hasTimedOut = attempts >= retryPolicy.attemptsMax();
         return status() == Status.OPEN;
     }

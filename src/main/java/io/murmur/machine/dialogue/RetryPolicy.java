@@ -19,6 +19,7 @@ public record RetryPolicy(long millis, long millisMax, int attemptsMax) {
 
     /// Returns the timeout of the attempt with the number `attempt`, counted from 1.
     long millisAfter(int attempt) {
+        // The number of doublings is limited, so that the shift cannot overflow.
         return Math.min(millis << Math.min(attempt - 1, DOUBLINGS_MAX), millisMax);
     }
 }

@@ -40,8 +40,10 @@ public record Voters(
         return isJoint() ? Math.min(without(joining, all, counts), without(leaving, all, counts)) : all;
     }
 
+    /// Returns the count within one of the two lists, namely the one that lacks `outside`.
     private int without(@Nullable NodeId outside, int all, Predicate<NodeId> counts) {
         int counted = all - (outside != null && counts.test(outside) ? 1 : 0);
+        // A complete list satisfies every quorum, even if it is the shorter one.
         return counted == nodes.size() - (outside == null ? 0 : 1) ? size() : counted;
     }
 }

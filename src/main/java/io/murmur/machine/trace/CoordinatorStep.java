@@ -2,7 +2,8 @@ package io.murmur.machine.trace;
 
 import org.jspecify.annotations.Nullable;
 
-/// The work that a coordinator did for an operation in one [Turn], and its trigger. Immutable.
+/// One *step* of an operation: the work that its coordinator did for it in one [Turn], together with the trigger of
+/// that work. The trigger is the arrival of the operation, a reply, or a timeout. Immutable.
 ///
 /// @param beganNanos the earliest time at which both the turn had begun and the trigger had arrived
 /// @param cause the call whose reply triggered the step; null for the first step, and after a timeout

@@ -6,7 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Records the requests and replies of an operation at its coordinator, and which reply triggered each step.
+/// Records the requests and replies of an operation at its coordinator, and which reply triggered each step. A *step*
+/// is the work that the coordinator does for the operation in response to its arrival, a reply or a timeout.
 ///
 /// The critical path is found backwards: from the final reply to the step that produced it, to the reply that
 /// triggered that step, to the step that had sent the request, and so on. Each span begins where the previous one
@@ -143,6 +144,7 @@ public final class OperationTrace {
             Span.add(path, Stage.COORDINATOR, self, until - step.beganNanos());
             RemoteCall answered = step.cause();
             CoordinatorStep before = step.before();
+            // The step was triggered by a reply, by a timeout, or, in the last branch, by the operation's arrival.
             if (answered != null) {
                 Span.add(path, Stage.COORDINATOR_QUEUE, self, step.beganNanos() - answered.arrivedNanos());
                 answered.addBackward(path);

@@ -49,6 +49,7 @@ final class RemoteCall {
         long remoteNanos = Math.min(
                 serviceTime.waitedNanos() + serviceTime.workedNanos() + networkOf(spans),
                 arrivedNanos - askedIn.beganNanos());
+        // The request must have left early enough for the remote time to fit before the reply's arrival.
         departedNanos = isLocal ? arrivedNanos - remoteNanos : askedIn.sentNanos(arrivedNanos - remoteNanos);
         workedNanos = Math.min(serviceTime.workedNanos(), remoteNanos);
         waitedNanos = Math.min(serviceTime.waitedNanos(), remoteNanos - workedNanos);
@@ -63,6 +64,7 @@ final class RemoteCall {
         // The time between the end of the reported spans and the sending of the reply.
         long leaving = Math.max(0, unaccounted);
         long network = networkNanos() - networkOf(remoteSpans) + Math.min(0, unaccounted);
+        // Without remote spans, or if they exceed the round trip, use only the totals that the reply reports.
         if (remoteSpans.isEmpty() || network < 0) {
             Span.add(path, isForwarded ? Stage.OWNER : Stage.REPLICA, node, workedNanos);
             Span.add(path, isForwarded ? Stage.OWNER_QUEUE : Stage.REPLICA_QUEUE, node, waitedNanos);

@@ -87,11 +87,13 @@ public final class ChunkReceiver {
             out.send(from, new Stopped(id, StopReason.TOO_LARGE));
         } else {
             Incoming transfer = new Incoming(from, offered, limits.credit().windowPieces(), now);
+            // If the sender has too many waiting offers, this one is not stored. The sender will repeat it.
             if (waiting(from) < limits.waitingPerPeerMax()) {
                 transfers.put(id, transfer);
                 admit(out);
             }
             if (!transfer.isAdmitted()) {
+                // The grant allows no pieces. It only shows the sender that the receiver is alive.
                 out.send(from, transfer.grant());
             }
         }
@@ -114,6 +116,7 @@ public final class ChunkReceiver {
         Incoming next = null;
         long least = Long.MAX_VALUE;
         for (Incoming each : transfers.values()) {
+            // Only the oldest waiting offer of each sender is a candidate.
             if (!each.isAdmitted() && senders.add(each.from())) {
                 var held = held(transfer -> transfer.from().equals(each.from()));
                 if (held.getSum() < least && limits.incoming().fitsForPeer(each.bytes(), held)) {

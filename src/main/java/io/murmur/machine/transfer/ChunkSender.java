@@ -51,6 +51,7 @@ public final class ChunkSender {
         }
         GiveUpReason refusal = refusalOf(subject.to(), message.length(), remainingMillis);
         if (refusal != null) {
+            // Nothing was sent, so the message is certainly not delivered.
             out.answer(subject.correlation(), new TransferResult.GivenUp(subject, refusal, true));
             return;
         }
@@ -115,6 +116,7 @@ public final class ChunkSender {
             } else {
                 continue;
             }
+            // A failure or a repeated offer reduces the pieces in flight to this receiver, so more may be sent.
             silent.add(transfer.to());
         }
         silent.forEach(to -> sendPieces(to, out));

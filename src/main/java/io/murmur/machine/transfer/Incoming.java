@@ -73,6 +73,7 @@ final class Incoming {
     /// Returns the grant for the sender, which allows a window of pieces from the first missing one.
     Granted grant() {
         int received = arrived.nextClearBit(0);
+        // A selective acknowledgement: one bit for each of the 64 pieces after the first missing one.
         long[] beyond = arrived.get(received + 1, received + 1 + Long.SIZE).toLongArray();
         int upToPiece = admitted ? Math.min(offered.pieces(), received + windowPieces) : 0;
         return new Granted(id(), received, beyond.length == 0 ? 0 : beyond[0], upToPiece);

@@ -22,9 +22,11 @@ final class Outgoing {
     private final TransferLimits.Timeouts timeouts;
 
     private long deadlineNanos;
+    /// Times the repetitions of the offer. Each grant replaces it, which resets the count of attempts.
     private Poll offer;
     private int received;
     private int next;
+    /// The index of the first piece that the receiver has not granted yet.
     private int upToPiece;
     private boolean allSentOnce;
 
@@ -93,6 +95,7 @@ final class Outgoing {
     void accept(Granted granted, Now now) {
         boolean isPossible = granted.received() <= granted.upToPiece() && granted.upToPiece() <= offered.pieces();
         if (isPossible) {
+            // Grants may arrive out of order, so the values only grow.
             received = Math.max(received, granted.received());
             upToPiece = Math.max(upToPiece, granted.upToPiece());
             next = Math.max(next, received);

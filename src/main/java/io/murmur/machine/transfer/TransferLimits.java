@@ -83,6 +83,7 @@ public record TransferLimits(
         }
 
         RetryPolicy offers() {
+            // The first offer is an attempt too.
             return new RetryPolicy(resendMillis, BACKOFF_MAX * resendMillis, attemptsMax + 1);
         }
     }
