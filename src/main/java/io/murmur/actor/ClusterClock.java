@@ -25,7 +25,8 @@ public final class ClusterClock implements NodeClock {
         return System.nanoTime();
     }
 
-    /// See [TimeOfDay#unsureMillis].
+    /// Returns by how much the time for lifetimes is ahead of the time for expiry. The two differ only if the
+    /// correct clock cannot be identified.
     public long unsureMillis() {
         return time.unsureMillis();
     }

@@ -81,6 +81,7 @@ public final class DueScheduler extends AbstractScheduler implements Closeable {
             return delayNanos;
         }
         long earliest = nowNanos + delayNanos - EARLY_NANOS_MAX;
+        // Round the due time up to a multiple of the step, and convert it back to a delay.
         return earliest + Math.floorMod(-earliest, ROUNDING_STEP_NANOS) - nowNanos;
     }
 

@@ -55,6 +55,7 @@ public final class FrameStatistics {
 
     /// Counts a received frame that was dropped.
     public void dropped(DropReason reason) {
+        // Every reason has a counter. The default only avoids a null check.
         dropped.getOrDefault(reason, unaddressed).increment();
     }
 
@@ -72,10 +73,12 @@ public final class FrameStatistics {
         return framesOut.sum();
     }
 
+    /// Returns the number of frames that were sent over a direct connection.
     public long linkedOut() {
         return linked.sum();
     }
 
+    /// Returns the number of frames that were dropped because the queue for their destination was full.
     public long framesCrowdedOut() {
         return crowdedOut.sum();
     }
@@ -100,6 +103,7 @@ public final class FrameStatistics {
         return messagesIn.sum();
     }
 
+    /// Returns the number of messages that were dropped because their destination was not known yet.
     public long unaddressed() {
         return unaddressed.sum();
     }

@@ -27,11 +27,15 @@ public final class Inbox<C> {
     private final AtomicBoolean woken = new AtomicBoolean();
     private volatile Runnable wake = () -> {};
 
-    /// @param capacity maximum number of waiting commands; more are refused
+    /// Creates an inbox that does not track the memory of its commands.
+    ///
+    /// @param capacity the maximum number of waiting commands; more are refused
     public Inbox(int capacity) {
         this(capacity, _ -> 0);
     }
 
+    /// Creates an inbox.
+    ///
     /// @param weight returns the number of bytes that a command keeps in memory, see [#bytes]
     public Inbox(int capacity, ToLongFunction<? super C> weight) {
         this.capacity = capacity;
@@ -71,6 +75,7 @@ public final class Inbox<C> {
     }
 
     private void wakeOnce() {
+        // The plain read avoids a contended write while a wake-up is pending.
         if (!woken.get() && woken.compareAndSet(false, true)) {
             wake.run();
         }
@@ -99,6 +104,7 @@ public final class Inbox<C> {
     ///
     /// @param handler returns whether it accepts more commands
     public void drainAndHold(int max, Predicate<? super C> handler) {
+        // While the flag is set, senders do not wake the owner.
         woken.set(true);
         take(max, handler);
     }

@@ -36,6 +36,7 @@ public final class LocalIdentity {
         return cluster;
     }
 
+    /// Returns the number of the cluster's current epoch, or 0 if the node has not joined a cluster yet.
     public long settingsVersion() {
         return settingsVersion;
     }

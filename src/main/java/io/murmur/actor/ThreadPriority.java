@@ -36,6 +36,7 @@ public final class ThreadPriority {
         }
     }
 
+    /// Holds the native call, so that it is linked only on first use.
     private static final class Native {
         // bin/murmur permits native calls (--enable-native-access).
         @SuppressWarnings("restricted")
@@ -48,6 +49,7 @@ public final class ThreadPriority {
                                 ValueLayout.JAVA_INT,
                                 ValueLayout.JAVA_INT));
 
+        // This is `setpriority(PRIO_PROCESS, 0, NICE)`. On Linux, the id 0 means the calling thread.
         private static final IntSupplier LOWER_PRIORITY = MethodHandleProxies.asInterfaceInstance(
                 IntSupplier.class, MethodHandles.insertArguments(SET_PRIORITY, 0, PRIO_PROCESS, CALLER, NICE));
     }

@@ -14,6 +14,8 @@ public final class Ticks<C> {
     private final Duration interval;
     private boolean scheduled;
 
+    /// Creates a timer that is not running.
+    ///
     /// @param due the command that the actor receives at each tick
     public Ticks(TimerScheduler<C> timers, C due, Duration interval) {
         this.timers = timers;

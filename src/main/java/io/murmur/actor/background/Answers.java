@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Replies to requests about this node's data, such as those of anti-entropy and audits. The requests come from any
 /// node, including this one. Reads pages of the table, which may block.
+///
+/// Some replies need a *survey*: a query to the lanes, the actors that write the replicas, about their current state.
 public final class Answers {
 
     /// The sources from which replies are built.
@@ -28,6 +30,8 @@ public final class Answers {
     private final Restoring restoring;
     private final JobContext node;
 
+    /// Creates the job.
+    ///
     /// @param restoring is notified of corrupt rows that are found while a reply is built
     public Answers(Responder responder, Sources sources, Restoring restoring, JobContext node) {
         this.responder = responder;
@@ -42,6 +46,7 @@ public final class Answers {
     ///     [#answer]
     void onRequest(NodeId from, SyncRequest request, Consumer<SurveyAnswer> surveyed) {
         Survey survey = responder.surveyFor(request, node.cluster().get());
+        // This node is not ready to give its data to other nodes. Its own jobs may still read the data.
         if (!from.equals(node.self()) && !node.mayServeCopies().getAsBoolean()) {
             node.outbox().send(from, new SyncReply.Declined(request.correlation(), Refusal.BOOTSTRAPPING));
         } else if (survey == null) {

@@ -97,6 +97,7 @@ public final class Audits {
 
     private void finish(Now now) {
         running.forEach(each -> each.finish(now));
+        // The future may also be done because its caller has cancelled it.
         running.removeIf(each -> each.completed().get() || each.report().isDone());
     }
 }

@@ -148,6 +148,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         switch (command) {
             case Command.TakeSync(var from, var message) -> take(from, message);
             case Command.TakeReply(var from, var reply) -> {
+                // Every job gets the reply, and ignores it unless its correlation number is one of the job's own.
                 jobs.exchanges().stored(reply);
                 jobs.pulls().stored(reply);
                 jobs.filling().stored(reply);
@@ -161,6 +162,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case Command.Verify(var plan, var report) -> jobs.audits().verify(plan, report);
             case Command.Explain(var key, var plan, var report) -> jobs.audits().explain(key, plan, report);
             case TickDue _ -> {
+                // Slow down if no message has arrived since the previous tick.
                 ticksSlowly = quiet && !jobs.filling().isBusy();
                 quiet = true;
                 timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
@@ -217,6 +219,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         jobs.pulls().tick();
         jobs.audits().tick();
         jobs.scrubbing().tick();
+        // A node that lacks data must not restore, purge or hand off keys.
         boolean mayAct = isSource.getAsBoolean();
         jobs.restoring().tick(mayAct);
         jobs.purging().tick(mayAct);

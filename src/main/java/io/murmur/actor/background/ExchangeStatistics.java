@@ -17,6 +17,7 @@ public final class ExchangeStatistics {
 
     private final LongSupplier nanoClock;
 
+    /// For each peer and partition, the last time at which both nodes were found to hold the same data.
     private final Map<NodeId, Map<Integer, Long>> agreedNanos = new TreeMap<>();
     private final LongAdder ended = new LongAdder();
     private final LongAdder givenUp = new LongAdder();
@@ -25,8 +26,10 @@ public final class ExchangeStatistics {
     private final LongAdder fetchedByTrees = new LongAdder();
     private final LongAdder fetchedBytes = new LongAdder();
 
+    /// Creates statistics with all counters at 0.
+    ///
     /// @param shared the partitions shared with each peer
-    /// @param nanoClock monotonic nanoseconds
+    /// @param nanoClock the monotonic clock, in nanoseconds
     public ExchangeStatistics(Map<NodeId, int[]> shared, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         follow(shared);

@@ -35,6 +35,8 @@ public final class Exchanges {
     private final JobContext node;
     private final Protocol<ExchangeInput, ExchangeNotice> protocol;
 
+    /// Creates the job.
+    ///
     /// @param purging is notified when this node holds the same data as a peer
     public Exchanges(
             ExchangeMachine machine,
@@ -71,6 +73,7 @@ public final class Exchanges {
         int clients = node.clients().applyAsInt(node.self());
         NodeId peer = machine.peer();
         int ofPeer = peer == null ? 0 : node.clients().applyAsInt(peer);
+        // The exchange slows down for the clients of the busier node.
         protocol.on(new ExchangeInput.Ticked(
                 callbacks.sourcesNeeded().getAsInt(),
                 Math.max(clients, ofPeer),

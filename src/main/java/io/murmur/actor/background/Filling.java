@@ -39,6 +39,8 @@ public final class Filling {
     private final JobContext node;
     private final Protocol<FillMachine.Input, ExchangeNotice> protocol;
 
+    /// Creates the job.
+    ///
     /// @param handoff drops the partitions that leave this node
     public Filling(FillMachine machine, HandoffMachine handoff, Callbacks callbacks, JobContext node) {
         this.machine = machine;
@@ -58,6 +60,7 @@ public final class Filling {
 
     void tick() {
         NodeId peer = machine.peer();
+        // The copying slows down for the clients of the busier node.
         int clients = Math.max(
                 node.clients().applyAsInt(node.self()),
                 peer == null ? 0 : node.clients().applyAsInt(peer));

@@ -33,6 +33,9 @@ public final class Handoffs {
         protocol.on(new HandoffInput.Replied(from, reply));
     }
 
+    /// Handles a timer tick.
+    ///
+    /// @param mayAct false while this node lacks data
     void tick(boolean mayAct) {
         protocol.on(new HandoffInput.Ticked(mayAct));
     }

@@ -12,12 +12,12 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Sends a [Survey], which is a query about the state of replicas, to the lanes of this node, and combines their
-/// results. Thread-safe.
+/// results. A lane is an actor that writes the changes of some partitions. Thread-safe.
 public final class LaneSurveys {
 
     private final List<Inbox<LaneActor.Command>> lanes;
 
-    /// Partition p belongs to lane p modulo the number of lanes.
+    /// Creates the sender. Partition `p` belongs to the lane at the index `p % lanes.size()`.
     public LaneSurveys(List<Inbox<LaneActor.Command>> lanes) {
         this.lanes = List.copyOf(lanes);
     }
@@ -80,6 +80,7 @@ public final class LaneSurveys {
             }
         }
 
+        /// Adds one lane's result. Returns the combined result if that was the last lane, and otherwise null.
         private synchronized @Nullable SurveyAnswer joined(SurveyAnswer finding) {
             found = found == null ? finding : SurveyAnswer.joined(found, finding);
             return --waiting == 0 ? found : null;

@@ -25,6 +25,7 @@ public final class OutageWatch {
     private final LongSupplier writes;
     private final LongSupplier wallMillis;
     private final Consumer<OutageHistory> persist;
+    /// The peers with an outage that has not ended, or after which the replicas do not agree yet.
     private volatile Set<NodeId> apart;
 
     /// Tests whether a node is a member. A membership view may still list a node that has just left.
@@ -55,7 +56,7 @@ public final class OutageWatch {
         changed();
     }
 
-    /// See [OutageLog#follow].
+    /// Updates the members and the partitions that each of them shares with this node. See [OutageLog#follow].
     public synchronized void follow(Map<NodeId, Set<Integer>> shared, Set<NodeId> joined) {
         members = shared.keySet()::contains;
         log.follow(shared, joined, wallMillis.getAsLong());
@@ -106,6 +107,7 @@ public final class OutageWatch {
         if (writers.isEmpty()) {
             return;
         }
+        // Only a row with a value that one of those peers wrote is of interest.
         for (Sibling sibling : row.after().siblings()) {
             if (writers.contains(sibling.dot().actor().node())) {
                 synchronized (this) {

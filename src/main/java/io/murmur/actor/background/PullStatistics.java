@@ -19,6 +19,8 @@ public final class PullStatistics {
     private final Map<NodeId, AtomicLong> sinceNanos = new ConcurrentHashMap<>();
     private volatile LongConsumer lags = _ -> {};
 
+    /// Creates statistics in which no peer is behind.
+    ///
     /// @param nanoClock the actor's monotonic clock, in nanoseconds
     public PullStatistics(Collection<NodeId> peers, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;

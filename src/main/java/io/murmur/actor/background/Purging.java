@@ -53,6 +53,9 @@ public final class Purging {
         protocol.on(new PurgeInput.Replied(from, reply));
     }
 
+    /// Handles a timer tick.
+    ///
+    /// @param mayAct false while this node lacks data
     void tick(boolean mayAct) {
         protocol.on(new PurgeInput.Ticked(mayAct));
         statistics.waiting(machine.waiting());

@@ -45,6 +45,9 @@ public final class Restoring {
         protocol.on(new RestoreInput.Replied(from, reply));
     }
 
+    /// Handles a timer tick.
+    ///
+    /// @param mayAct false while this node lacks data
     void tick(boolean mayAct) {
         protocol.on(new RestoreInput.Ticked(mayAct));
         statistics.restoring(machine.waiting());

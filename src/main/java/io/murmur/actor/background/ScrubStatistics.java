@@ -10,7 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/// Statistics of scrub. Written by the background actor, read by any thread.
+/// Statistics of scrub, the background job that checks stored rows for corruption. Written by the background actor,
+/// read by any thread.
 public final class ScrubStatistics {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -24,6 +25,8 @@ public final class ScrubStatistics {
     private final Map<Flaw.Kind, LongAdder> found;
     private volatile int restoring;
 
+    /// Creates statistics with all counters at 0.
+    ///
     /// @param partitions the partitions of this node, sorted
     /// @param nanoClock the monotonic clock, in nanoseconds
     public ScrubStatistics(List<Integer> partitions, LongSupplier nanoClock) {

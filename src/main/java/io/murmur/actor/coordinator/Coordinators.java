@@ -31,6 +31,8 @@ public final class Coordinators implements ClientOperations {
     private final int waitingMax;
     private final NodeClock clock;
 
+    /// Creates the inboxes of the coordinators.
+    ///
     /// @param count the number of coordinators, from 1 to [#COUNT_MAX]
     /// @param inFlightMax the maximum number of operations in flight per coordinator. The same number may wait in
     ///     its inbox
@@ -77,6 +79,7 @@ public final class Coordinators implements ClientOperations {
     @Override
     public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
         Inbox<CoordinatorActor.Command> inbox = inboxes.get(indexOf(operation));
+        // New operations may fill only a part of the inbox. The rest is reserved for replies.
         boolean taken = inbox.size() < waitingMax
                 && inbox.offer(new CoordinatorActor.Command.Submit(operation, timeoutMillis, receiver, clock.nanos()));
         if (!taken) {

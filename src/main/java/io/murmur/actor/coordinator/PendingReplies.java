@@ -30,6 +30,8 @@ final class PendingReplies implements Outputs<Outcome> {
         this.clock = clock;
     }
 
+    /// Registers a waiting client, and returns its *ticket*: the number with which the state machine reports the
+    /// outcome.
     long ticketFor(OutcomeReceiver receiver, OperationTrace trace) {
         lastTicket++;
         waiting.put(lastTicket, new Waiting(receiver, trace));

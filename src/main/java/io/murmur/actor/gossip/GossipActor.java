@@ -66,6 +66,7 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
             outbox.send(to, message, waitsMillis);
         }
 
+        /// Does nothing: the reports are published through the view.
         @Override
         public void publish(Message event) {}
     }

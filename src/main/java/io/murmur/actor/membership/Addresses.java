@@ -10,7 +10,9 @@ public final class Addresses {
 
     private volatile Map<String, String> byName;
 
-    /// @param byName as in `murmur.cluster.nodes`
+    /// Creates the address book.
+    ///
+    /// @param byName the address of each node name, as configured in `murmur.cluster.nodes`
     public Addresses(Map<String, String> byName) {
         this.byName = new TreeMap<>(byName);
     }

@@ -16,7 +16,9 @@ public final class BootstrapFile {
 
     private final DurableFile file;
 
-    /// @param file [#NAME] in the node's data directory
+    /// Creates the accessor.
+    ///
+    /// @param file the file [#NAME] in the node's data directory
     public BootstrapFile(DurableFile file) {
         this.file = file;
     }

@@ -27,7 +27,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /// The actor that takes part in deciding epochs, which are the versions of the cluster's configuration. It also
-/// proposes epochs: for an operator's change, for a node that wants to join, and for the next step of a plan.
+/// proposes epochs: for an operator's change, for a node that wants to join, and for the next step of a plan. A
+/// requested change is called an *order*. Orders are queued, and proposed one at a time.
 ///
 /// The actor writes to disk, so its dispatcher must allow blocking. If a write fails, the node must stop.
 public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Command> {
@@ -87,6 +88,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
         void send(String address, EpochMessage message);
 
+        /// Returns the message that tells another node this node's epoch and address.
         EpochMessage.Known known();
 
         /// Sends the messages that protect a founder in case it loses its disk. Called at least once a second.
@@ -150,6 +152,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             case TickDue _ -> tick();
         }
         proposeOrder();
+        // Set the timer again after each tick, and also when work arrives during a slow interval.
         if (command instanceof TickDue || (ticksSlowly && isBusy())) {
             ticksSlowly = !isBusy();
             timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
@@ -168,6 +171,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private void onEpochMessage(NodeId from, EpochMessage message) {
         switch (message) {
             case EpochMessage.Ask ask -> {
+                // An unconfirmed process may run on an old copy of the disk that lacks promises, so it must not vote.
                 if (host.isConfirmed()) {
                     agreement.answer(from, ask, step);
                 }
@@ -180,6 +184,8 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             }
             case EpochMessage.Known(var epoch, var address, _) -> {
                 FormedCluster formed = agreement.formed();
+                // Send the epoch to a node that is behind. A node that is ahead gets this node's number, and replies
+                // with its epoch.
                 if (epoch < formed.epoch()) {
                     host.send(address, new EpochMessage.Decided(formed));
                 } else if (epoch > formed.epoch() && isMember()) {
@@ -193,6 +199,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
     private void admit(NodeId node, EpochMessage.Join join) {
         if (node.equals(agreement.formed().idOf(join.name()))) {
+            // The node is already a member, and has only missed the epoch that admitted it.
             host.send(join.address(), new EpochMessage.Decided(agreement.formed()));
         } else if (!host.hasAllFeatures(node)) {
             host.send(

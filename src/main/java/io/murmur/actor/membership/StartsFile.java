@@ -21,7 +21,9 @@ public final class StartsFile {
 
     private final DurableFile file;
 
-    /// @param file [#NAME] in the node's data directory
+    /// Creates the accessor.
+    ///
+    /// @param file the file [#NAME] in the node's data directory
     public StartsFile(DurableFile file) {
         this.file = file;
     }

@@ -52,6 +52,7 @@ final class BatchGatherer {
         StoredObject object = request instanceof ReplicaRequest.KeyChange ofKey
                 ? load(request.routing().partition(), ofKey.key())
                 : StoredObject.ABSENT;
+        // The stored object is damaged.
         if (object == null) {
             refuse(from, request);
         } else {
@@ -59,6 +60,7 @@ final class BatchGatherer {
         }
     }
 
+    /// Estimates the memory that the request's own data needs in the batch.
     private static long weightOf(ReplicaRequest.Change request) {
         if (request instanceof ReplicaRequest.Merge merge) {
             return merge.object().weight();

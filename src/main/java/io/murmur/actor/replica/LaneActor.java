@@ -133,6 +133,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             ActorContext<Command> context, ReplicaDependencies dependencies, Lane lane, Inbox<Command> inbox) {
         super(
                 PersistenceId.ofUniqueId(dependencies.self().node() + "-lane-" + lane.number()),
+                // Restart after a failed write, with a delay that grows from 200 ms to 5 s and varies by up to 10%.
                 SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.1));
         this.context = context;
         this.dependencies = dependencies;
@@ -167,6 +168,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         Now began = dependencies.clock().now();
         outputs.begin(began.nanos());
         long until = began.nanosAfterMillis(GATHERING_MILLIS_MAX);
+        // The inbox does not wake the lane again until the batch has ended and calls `release`.
         inbox.drainAndHold(BATCH_MAX, command -> {
             Now now = dependencies.clock().now();
             gather(command, state, now);

@@ -19,6 +19,8 @@ public final class LaneBatch implements StorableEvent {
     private final List<Recorded> recorded;
     private volatile long writeBeganNanos;
 
+    /// Creates a batch.
+    ///
     /// @param recorded the changes in the order in which they were decided. They have no table rows if they were
     ///     read from the journal
     public LaneBatch(List<Recorded> recorded) {
@@ -68,6 +70,7 @@ public final class LaneBatch implements StorableEvent {
 
     private static void writeRow(RowChange change, RowWriter rows) {
         int partition = change.partition();
+        // An object that is not known is absent, so its rows are deleted.
         if (change.after().isKnown()) {
             rows.putObject(
                     partition,

@@ -33,6 +33,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     private static final int WARNED_MAX = 1_000;
 
     private final ReplicaDependencies dependencies;
+    /// For each key, its number of siblings at the last warning, divided by ten.
     private final Map<String, Integer> warnedAtTens = new HashMap<>();
     private final Outbox outbox;
     private final RequestTimes asked = new RequestTimes();
@@ -90,6 +91,8 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         }
     }
 
+    /// Returns whether the batch extends a *lease*: the range of event counters that a replica has reserved on
+    /// disk.
     private static boolean extendsALease(LaneBatch batch) {
         for (Recorded recorded : batch.recorded()) {
             if (recorded.event() instanceof ReplicaEvent.LeaseExtended) {

@@ -50,6 +50,8 @@ final class LaneTables {
         answer.accept(surveyor.answer(state, survey, cluster.get()));
     }
 
+    /// Returns at most `max` events of `actor` in a range of counters that still have a row, or null if the index
+    /// is damaged.
     private @Nullable List<SurveyAnswer.LivingDot> living(int partition, ActorId actor, long from, long to, int max) {
         try {
             List<SurveyAnswer.LivingDot> living = new ArrayList<>();
@@ -75,6 +77,7 @@ final class LaneTables {
         if (replica == null || sum == null) {
             return Optional.empty();
         }
+        // A segment's hash is the sum of the digests of its rows, so adding the difference corrects it.
         long correction = sum - replica.tree().segment(segment);
         return correction == 0
                 ? Optional.empty()
@@ -99,6 +102,7 @@ final class LaneTables {
         MerkleTree tree = new MerkleTree();
         try {
             table.scan(partition, 0, (key, row) -> {
+                // The tree is empty, so the key's previous digest is 0.
                 tree.change(key.hash(), 0, IndexRow.decode(row).digest().content());
                 return true;
             });

@@ -34,6 +34,8 @@ final class ObjectLoader {
     private final Consumer<ReplicaNotice.RowDamaged> listener;
     private final Set<Key> loggedKeys = new HashSet<>();
 
+    /// Creates a loader.
+    ///
     /// @param listener called for each damaged row, every time it is read
     ObjectLoader(ObjectTable table, ReplicaStatistics statistics, Consumer<ReplicaNotice.RowDamaged> listener) {
         this.table = table;
@@ -75,6 +77,8 @@ final class ObjectLoader {
         // the meantime.
         table.evict(partition, key);
         List<Dot> dots = table.dotsOf(partition, key);
+        // The damage describes the lost object as far as the indexes know it: its digest, whether it had a value, and
+        // its events.
         return index == null
                 ? new Loaded.Damage(0, false, dots)
                 : new Loaded.Damage(index.digest().content(), index.expiresAt() != IndexRow.DELETED_AT, dots);
@@ -94,6 +98,7 @@ final class ObjectLoader {
         try {
             byte[] row = table.uncached().object(partition, key);
             if (row == null || index == null) {
+                // The rows are consistent if both are missing.
                 return (row == null) == (index == null);
             }
             return index.digest().content() == ObjectDigest.contentOf(DataTypes.readObject(row));

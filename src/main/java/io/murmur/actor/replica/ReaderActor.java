@@ -167,6 +167,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     private ReplicaReply readAfter(ReplicaRequest.ReadAfter after, Routing routing) {
         boolean isBehind = dependencies.cluster().get().isJoining(routing.partition())
                 || !dependencies.statistics().applied(routing.partition()).dominates(after.seen());
+        // A replica that is behind always sends the whole object instead of its digest.
         ReplicaReply reply = read(routing, after.key(), isBehind ? Integer.MAX_VALUE : after.fullBytesMax());
         return isBehind && reply instanceof ReplicaReply.Held(var correlation, var object)
                 ? new ReplicaReply.HeldBehind(correlation, object)

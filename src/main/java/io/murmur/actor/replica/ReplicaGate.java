@@ -25,6 +25,8 @@ public final class ReplicaGate {
         this(hasDiskSpace, () -> false, mayServe, isClockOff, () -> false);
     }
 
+    /// Creates a gate.
+    ///
     /// @param hasReserve returns whether a full disk still has enough reserved space for removals
     /// @param mayServe returns false while the data directory is incomplete, or while no other node has confirmed
     ///     this node's start

@@ -32,6 +32,7 @@ public final class ReplicaStatistics {
         applied.set(partition, withoutGaps);
     }
 
+    /// Raises the time of the newest write to `hybridTime`, unless it is already later.
     void newest(long hybridTime) {
         newest.accumulateAndGet(hybridTime, Math::max);
     }

@@ -47,6 +47,7 @@ final class RequestTimes {
     /// Returns the timing of a request, or null if the request is not in the batch.
     Outbox.@Nullable RequestTiming find(NodeId from, long correlation) {
         for (int i = 0; i < count; i++) {
+            // Wrap around at the end of the batch.
             int index = next + i < count ? next + i : next + i - count;
             if (correlations[index] == correlation && from.equals(senders[index])) {
                 next = index + 1;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lists what the table of this node contains. Reads may block. Rows that cannot be read are logged and left out.
+/// Lists the keys, objects and digests in this node's table, for anti-entropy and audits. Reads may block. Rows that
+/// cannot be read are logged and left out.
 public final class TableHoldings implements Holdings {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableHoldings.class);
@@ -47,6 +48,8 @@ public final class TableHoldings implements Holdings {
             table.scan(partition, MerkleTree.firstHashOf(segment), (key, row) -> {
                 int here = MerkleTree.segmentOf(key.hash());
                 if (here != segment) {
+                    // The scan has passed the segment. Report where the next key is, so that callers can skip empty
+                    // segments.
                     next.set(here);
                     return false;
                 }
@@ -56,6 +59,7 @@ public final class TableHoldings implements Holdings {
             });
         } catch (IOException | MalformedBytes corrupt) {
             LOG.warn("The index of partition {} cannot be read: {}", partition, corrupt.getMessage());
+            // `false` marks the list as incomplete.
             return new HeldSegment(held, segment + 1, false);
         }
         return new HeldSegment(held, next.get(), true);

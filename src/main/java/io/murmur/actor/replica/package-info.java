@@ -1,10 +1,14 @@
-/// The replicas of a node: a fixed set of persistent actors, the lanes, each with its share of the partitions,
-/// and readers beside them that only look at what is durable.
+/// The actors that hold a node's leaderless replicas.
 ///
-/// A lane drains its inbox into one decision and one journal record, written together with the rows it causes.
-/// Entry: [io.murmur.actor.replica.LaneActor], [io.murmur.actor.replica.ReaderActor]. Readers have a dispatcher
-/// of their own, since they wait for the disk. Lanes share the common one, and limit how long they read. What
-/// is not here: what is decided (`leaderless.replica`), who asks (`actor.coordinator`).
+/// A *lane* ([io.murmur.actor.replica.LaneActor]) is a persistent actor that applies all changes to its share of the
+/// partitions. It decides the requests in its inbox as one batch, and writes the batch as one journal record,
+/// together with the changed rows. Lanes run on the common dispatcher, so they limit how long they read from the
+/// disk.
+///
+/// A *reader* ([io.murmur.actor.replica.ReaderActor]) serves reads from durable data. Readers have their own
+/// dispatcher, because they wait for the disk.
+///
+/// The decisions themselves are made in `leaderless.replica`, and the requests come from `actor.coordinator`.
 @NullMarked
 package io.murmur.actor.replica;
 

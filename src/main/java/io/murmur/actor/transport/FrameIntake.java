@@ -33,6 +33,8 @@ public final class FrameIntake {
     private FrameDecoder decoder;
     private ClusterId decodesFor;
 
+    /// Creates an intake.
+    ///
     /// @param outbox sends the replies to requests that are rejected immediately
     public FrameIntake(Routes routes, Outbox outbox, FrameLimits limits) {
         this.routes = routes;
@@ -69,6 +71,8 @@ public final class FrameIntake {
 
     private void forward(FrameDecoder.Decoded decoded) {
         NodeId sender = decoded.header().sender().node();
+        // A greeting is a frame for whichever node listens at this address, such as a heartbeat. Its sender is not
+        // verified yet, so only other frames prove that a member is alive.
         if (!decoded.header().isGreeting()) {
             routes.greetings().heard(sender);
         } else if (decoded.messages().size() > 1

@@ -107,6 +107,7 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
 
     private void offer(NodeId to, FramedMessage message) {
         PeerDirectory.Entry entry = dependencies.peers().find(to);
+        // Like any other message, it is dropped if the receiver has not introduced itself yet.
         if (entry != null) {
             dependencies.messages().offer(entry.peer(), message, now, outputs);
         }
