@@ -43,6 +43,8 @@ public final class ByteChain {
 
     private ByteSlice joined(int from, int size) {
         byte[] joined = new byte[size];
+        // `start` is the position of the current slice within the result. It is negative for slices that begin before
+        // the range.
         int start = -from;
         for (ByteSlice link : links) {
             int first = Math.max(0, -start);

@@ -6,7 +6,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
 
-/// Decodes what [BytesWriter] has written. Not thread-safe.
+/// Decodes what [BytesWriter] has written. Methods such as [#u8] and [#i64] are named after the number that they
+/// read: unsigned or signed, and its bits. Not thread-safe.
 ///
 /// The input may be damaged or malicious. Every method checks bounds, and throws [MalformedBytes] instead of reading
 /// beyond the end or allocating more than the input can fill.
@@ -70,6 +71,7 @@ public final class BytesReader {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             int next = u8();
+            // The tenth byte may contribute only one bit.
             if (shift == 63 && next > 1) {
                 break;
             }
@@ -77,6 +79,7 @@ public final class BytesReader {
             if (next == 0 && shift > 0) {
                 throw new MalformedBytes("a number is not in its shortest form");
             }
+            // A clear high bit marks the last byte.
             if (next < 0x80) {
                 return value;
             }

@@ -32,6 +32,8 @@ public final class BytesWriter {
     private List<Shared> shared = List.of();
     private int sharedBytes;
 
+    /// Creates an empty writer.
+    ///
     /// @param capacity the initial size of the buffer. Shared arrays need no space in it; see [#copiedOf]
     public BytesWriter(int capacity) {
         this.buffer = new byte[Math.max(16, capacity)];
@@ -125,6 +127,7 @@ public final class BytesWriter {
 
     /// Overwrites four bytes at `position`, for lengths and checksums that are known only later.
     public BytesWriter i32At(int position, int value) {
+        // `position` counts the shared arrays, but the buffer does not contain them.
         int place = position;
         for (Shared part : shared) {
             if (place < part.at()) {
@@ -188,6 +191,8 @@ public final class BytesWriter {
                 : ByteChain.of(links(buffer)).crc32c(position);
     }
 
+    /// Returns the contents in order: the parts of `copied`, which holds the buffer's bytes, with the shared arrays
+    /// between them.
     private List<ByteSlice> links(byte[] copied) {
         List<ByteSlice> links = new ArrayList<>(2 * shared.size() + 1);
         int from = 0;

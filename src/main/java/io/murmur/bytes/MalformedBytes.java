@@ -9,6 +9,7 @@ public final class MalformedBytes extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public MalformedBytes(String message) {
+        // Bad input is expected, so the exception has no stack trace.
         super(message, null, false, false);
     }
 }

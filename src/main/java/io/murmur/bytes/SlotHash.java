@@ -50,6 +50,7 @@ public final class SlotHash {
         return -1;
     }
 
+    /// Returns the CRC of each byte value, so that [#crc16] can process a byte at a time.
     private static int[] table() {
         int[] table = new int[256];
         for (int i = 0; i < table.length; i++) {

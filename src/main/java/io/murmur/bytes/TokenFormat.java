@@ -18,6 +18,7 @@ public record TokenFormat(int number, String name, String source) {
         return new BytesWriter(256).u8(number);
     }
 
+    /// Appends the checksum, and returns the token as Base64.
     public byte[] finish(BytesWriter token) {
         token.i32(checksum(token.buffer(), token.size()));
         return Base64.getUrlEncoder().withoutPadding().encode(token.toByteArray());

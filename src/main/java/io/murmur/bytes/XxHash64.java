@@ -28,6 +28,7 @@ public final class XxHash64 {
         long hash;
         if (length >= STRIPE) {
             int stripesEnd = end - STRIPE;
+            // Four accumulators, each of which consumes 8 bytes of every stripe.
             long a = seed + P1 + P2;
             long b = seed + P2;
             long c = seed;
@@ -47,6 +48,7 @@ public final class XxHash64 {
         return finish(bytes, position, end, hash + length);
     }
 
+    /// Consumes the last bytes, which fill no stripe, and mixes the bits of the result.
     private static long finish(byte[] bytes, int from, int end, long start) {
         long hash = start;
         int position = from;
