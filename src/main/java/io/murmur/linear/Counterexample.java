@@ -14,7 +14,8 @@ import java.util.Set;
 /// removes unnecessary operations in chunks of decreasing size.
 final class Counterexample {
 
-    /// The budget for testing one candidate. If it is exceeded, the removed chunk is kept.
+    /// The budget for testing one candidate, in runs of an operation on the model. If it is exceeded, the removed
+    /// chunk is kept.
     private static final long RUNS_MAX = 500_000;
     private static final long ALL_RUNS_MAX = 1_000_000;
 
@@ -49,10 +50,12 @@ final class Counterexample {
                 .filter(operation -> !operation.equals(last))
                 .toList();
         int count = 0;
+        // Double the number of recent operations until they reproduce the failure.
         while (count < others.size() && !reproducesFailure(others.subList(0, count))) {
             count = Math.min(others.size(), Math.max(1, count * 2));
         }
         List<Operation> kept = new ArrayList<>(others.subList(0, count));
+        // Try to remove each chunk, then repeat with chunks of half the size.
         for (int part = (count + 1) / 2; part > 0; part /= 2) {
             for (int to = kept.size(); to > 0; to -= part) {
                 List<Operation> less = new ArrayList<>(kept);

@@ -25,6 +25,7 @@ final class Events {
     final int[] firstEquivalent;
     /// For each operation, whether its reply proves that it changed nothing.
     final boolean[] changedNothing;
+    /// The events in time order. The entry 2n is the request of operation n, and 2n + 1 is its reply.
     private final int[] events;
 
     Events(List<Operation> unordered, Model model) {
@@ -54,6 +55,7 @@ final class Events {
                 .toArray();
     }
 
+    /// Returns a text that is equal exactly for operations with identical commands.
     private static String textOf(Operation operation) {
         StringBuilder text = new StringBuilder();
         for (Request command : operation.commands()) {

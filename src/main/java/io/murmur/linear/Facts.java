@@ -58,6 +58,7 @@ final class Facts {
     }
 
     private static boolean hasOption(Request command, String option) {
+        // The options of `SET` and `COPY` start after the command's name and two arguments.
         for (int i = 3; i < command.size(); i++) {
             if (command.is(i, option)) {
                 return true;
@@ -109,6 +110,8 @@ final class Facts {
         return isReadOnly(command)
                 || answer instanceof Reply.Failure
                 || (answer.equals(Replies.ZERO) && ZERO_IF_UNCHANGED.get(command.at(0)) != null)
+                // A conditional `SET` replies nil if it was not applied. With `GET`, nil only means that there was no
+                // old value.
                 || (Answers.isNothing(answer) && command.is(0, "SET") && !hasOption(command, "GET"));
     }
 

@@ -34,6 +34,8 @@ final class Frame {
     private int @Nullable [] others;
     private int tried;
 
+    /// Creates a frame in which no operation has been tried.
+    ///
     /// @param first the operation to try first
     Frame(int event, int due, int first, State state, int trail, int burst, long placed) {
         this.event = event;
@@ -48,6 +50,7 @@ final class Frame {
 
     /// Returns the next operation to try. Returns [#NONE] if there are no more, or if [#needsOthers] is true.
     int next() {
+        // The order is: the preferred operation, the due operation, and then the alternatives.
         if (first != NONE) {
             int next = first;
             first = NONE;

@@ -18,11 +18,13 @@ public final class LinearizabilityChecker {
     /// seconds.
     public static final long RUNS_MAX = 10_000_000;
 
-    /// The budget of the first, quick search, in runs per operation.
+    /// The budget of the first, quick search: the number of runs on the model for each operation.
     private static final long QUICK_RUNS = 30;
 
     private final long runsMax;
 
+    /// Creates a checker.
+    ///
     /// @param runsMax the maximum number of times that operations are run on the model for one group of keys. An
     ///     operation that fits at once is run two to four times
     public LinearizabilityChecker(long runsMax) {
@@ -43,6 +45,7 @@ public final class LinearizabilityChecker {
             if (new Search(group, Math.min(runsMax, QUICK_RUNS * group.size())).run() == Search.Result.FOUND) {
                 continue;
             }
+            // A projection onto a few keys often shows a violation much faster than the full search.
             Failure failure = new Projections(group).find(runsMax);
             Search search = new Search(group, runsMax);
             Search.Result result = failure == null ? search.run() : Search.Result.NO_ORDER;
@@ -80,6 +83,7 @@ public final class LinearizabilityChecker {
             if (!isRefused && (operation.isAnswered() || !Facts.isReadOnly(operation))) {
                 relevant.add(operation);
                 List<Key> keys = List.copyOf(Facts.keysOf(operation));
+                // Union-find: all keys of one operation belong to the same group.
                 keys.forEach(key -> parents.put(rootOf(parents, key), rootOf(parents, keys.getFirst())));
             }
         }
@@ -91,6 +95,7 @@ public final class LinearizabilityChecker {
         return groups.values();
     }
 
+    /// Returns the key that represents the group of `key`, and shortens the path to it.
     private static Key rootOf(Map<Key, Key> parents, Key key) {
         Key root = key;
         Key parent = parents.getOrDefault(root, root);

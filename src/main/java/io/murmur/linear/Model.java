@@ -31,6 +31,8 @@ final class Model {
     private @Nullable Operation expiring;
     private long runs;
 
+    /// Creates a model.
+    ///
     /// @param operations all operations that will be run
     Model(List<Operation> operations) {
         for (Operation operation : operations) {

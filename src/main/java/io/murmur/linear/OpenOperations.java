@@ -6,6 +6,7 @@ final class OpenOperations {
 
     private final int[] next;
     private final int[] previous;
+    /// The index of a sentinel node, which links the last operation to the first.
     private final int end;
 
     OpenOperations(int operations) {
@@ -35,6 +36,7 @@ final class OpenOperations {
         putBack(operation);
     }
 
+    /// Unlinks an operation. Its own links stay intact, so that [#putBack] can insert it again.
     void remove(int operation) {
         next[previous[operation]] = next[operation];
         previous[next[operation]] = previous[operation];

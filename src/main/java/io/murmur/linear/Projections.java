@@ -33,6 +33,7 @@ final class Projections {
         }
         group.forEach(operation -> parts.add(Facts.keysOf(operation)));
         if (byKey.size() == 1) {
+            // The only projection would be the whole group.
             parts.clear();
         }
     }
@@ -75,6 +76,7 @@ final class Projections {
                 Set<Key> used = Facts.keysOf(command);
                 if (keys.containsAll(used)) {
                     commands.add(command);
+                    // If the replies are unknown, this is a placeholder that is never compared.
                     answers.add(all.isEmpty() ? Reply.number(0) : all.get(i));
                 } else if (!Facts.isReadOnly(command) && !Collections.disjoint(keys, used)) {
                     return List.of();

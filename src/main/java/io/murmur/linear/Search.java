@@ -49,6 +49,7 @@ final class Search {
     private final long runsMax;
 
     private final List<Frame> frames = new ArrayList<>();
+    /// The points from which no valid order continues, each with the keys that caused the failure.
     private final Map<Point, BitSet> failed = new HashMap<>();
     /// The most recent choices, keyed by the event and the position among the choices at that event.
     private final Map<Long, Integer> preferred = new HashMap<>();
@@ -64,6 +65,7 @@ final class Search {
     private State state;
     private long placed;
 
+    /// The furthest event at which the search had to make a choice.
     private int latest = Frame.NONE;
     private final Set<State> latestStates = new LinkedHashSet<>();
 
@@ -170,6 +172,7 @@ final class Search {
         record(operation * 2 + 1);
     }
 
+    /// Pushes a frame for the reply at the current event.
     private void open() {
         int due = events.operationAt(event);
         Frame before = frames.isEmpty() ? null : frames.getLast();
@@ -217,6 +220,7 @@ final class Search {
         return new Point(frame.event, frame.placed, frame.state);
     }
 
+    /// Tries to place `operation` as the frame's choice, and returns whether it fits.
     private boolean place(Frame frame, int operation) {
         State next = model.run(frame.state, events.operations.get(operation));
         if (next == null && operation == frame.due && frame.event == latest && latestStates.size() < STATES_MAX) {
@@ -235,6 +239,7 @@ final class Search {
         }
         place(operation);
         state = next;
+        // The new state may let waiting reads of the same keys fit.
         for (int other = answered.first(); other != answered.end(); other = answered.after(other)) {
             if (shareKey(events.keys[operation], events.keys[other])) {
                 placeIfChangesNothing(other);
@@ -258,6 +263,7 @@ final class Search {
     /// previous operation has no reply and leaves no trace, or if it could equally follow the due operation.
     private boolean isPointless(Frame frame, int operation, State next) {
         Frame before = frame.burst == 0 ? null : frames.get(frames.size() - 2);
+        // The check applies only if the previous choice, and nothing else, was placed since the previous frame.
         if (before == null || frame.trail != before.trail + 1) {
             return false;
         }

@@ -39,6 +39,7 @@ final class State {
         @Nullable Item[][] changed = rows.clone();
         changed[key / ROW] = rows[key / ROW].clone();
         changed[key / ROW][key % ROW] = item;
+        // The hash is a sum over the keys, so only this key's term is replaced.
         return new State(changed, hash - hashOf(key, before) + hashOf(key, item));
     }
 

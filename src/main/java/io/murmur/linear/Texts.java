@@ -51,6 +51,7 @@ final class Texts {
     static String word(byte[] bytes) {
         String text = quoted(bytes);
         String inner = text.substring(1, text.length() - 1);
+        // Equal lengths mean that nothing was escaped or cut off.
         boolean isPlain = inner.length() == bytes.length
                 && !inner.isEmpty()
                 && inner.indexOf(' ') < 0

@@ -26,6 +26,7 @@ final class WrongText {
                 widths[i] = Math.max(widths[i], row[i].length());
             }
         }
+        // Each column is at least as wide as its heading.
         String format = "  %" + Math.max(4, widths[0]) + "s  %" + Math.max(8, widths[1]) + "s  %-"
                 + Math.max(6, widths[2]) + "s  %-" + Math.max(7, widths[3]) + "s  %s%n";
         text.append(format.formatted("sent", "answered", "client", "command", "answer"));
