@@ -30,6 +30,7 @@ record BrowserGuard(List<String> hosts) {
     @Nullable
     HttpResponse rejection(HttpRequest request, boolean isOpen) {
         Host host = request.getUri().getHost();
+        // DNS rebinding matters only if no password is needed, because the browser sends none in that attack.
         if (isOpen && isFromBrowser(request) && !isTrusted(host)) {
             return HttpRoutes.textResponse(
                     403,
@@ -37,6 +38,7 @@ record BrowserGuard(List<String> hosts) {
                             + ". Use its IP address, add the name to murmur.http.browser-hosts, or give the user"
                             + " default a password.");
         }
+        // Cross-site request forgery. Browsers omit `Origin` from many GET requests, so those need another test.
         boolean isForeign = request.method().equals(HttpMethods.GET) ? isEmbedded(request) : hasForeignOrigin(request);
         return isForeign
                 ? HttpRoutes.textResponse(403, "This node refuses requests from pages of other sites. Use bin/murmur.")

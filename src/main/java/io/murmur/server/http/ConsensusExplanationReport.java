@@ -80,6 +80,7 @@ final class ConsensusExplanationReport {
         Key key = report.key();
         Namespace namespace = agreement.namespaces().of(key);
         NodeId leader = report.leader();
+        // Clients see the current row only if the key exists and has not expired.
         HeldRow shown = currentRow != null && currentRow.exists() && currentRow.expiresAt() > now.toEpochMilli()
                 ? currentRow
                 : null;
@@ -99,11 +100,13 @@ final class ConsensusExplanationReport {
                         namespace.readQuorum(),
                         isPaxos ? Explanation.BY_MAJORITY : "a leader decides"),
                 replicas.stream().map(names::of).toList(),
+                // The type: without a majority, it is unknown whether a `paxos` key exists.
                 shown != null ? shown.type() : isPaxos && currentRow == null ? Explanation.UNDECIDED : "nothing",
                 shown == null || !shown.type().equals("string")
                         ? null
                         : Preview.of(shown.start().bytes()),
                 why(),
+                // Only leaderless keys have versions, so none are listed and none are left out.
                 List.of(),
                 0,
                 replicas.stream()
@@ -129,6 +132,7 @@ final class ConsensusExplanationReport {
         return states.contains(report.stateOf(owner));
     }
 
+    /// Returns the replicas that replied but could not report the key, each with its reason.
     private Map<String, String> declined() {
         Map<String, String> declined = new TreeMap<>();
         replicas.stream()

@@ -22,6 +22,8 @@ final class ConsensusVerificationReport {
         this.names = names;
     }
 
+    /// Returns the verdict on one partition. Differing keys outrank unreadable rows, which outrank an unfinished
+    /// comparison.
     static Verdict verdictOf(ComparedReplicas found) {
         if (!found.differing().isEmpty()) {
             return Verdict.DIFFERENT;

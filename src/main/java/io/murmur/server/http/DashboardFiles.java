@@ -17,6 +17,7 @@ final class DashboardFiles {
 
     /// Returns the response with the file at `path`, or null if the dashboard has no such file.
     static @Nullable HttpResponse find(String path) {
+        // The HTML page is served only at `/`, not under the name of its file.
         boolean isAsset = path.startsWith("/dashboard/") && !path.endsWith(".html");
         WebFile file = path.equals(PAGE)
                 ? WebFile.find("dashboard/index.html")

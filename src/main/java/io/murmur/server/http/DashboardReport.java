@@ -13,6 +13,7 @@ final class DashboardReport {
     private DashboardReport() {}
 
     static Overview overview(NodeView view) {
+        // The overview omits the list of all partitions.
         NodeStatus status = StatusReport.of(view, false);
         Activity activity = view.activity();
         return new Overview(

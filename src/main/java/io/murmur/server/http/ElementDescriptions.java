@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Describes a leaderless collection and its elements in words, for [ExplanationReport].
 final class ElementDescriptions {
 
+    /// Whole scores below this magnitude (2^52) are printed without a decimal point or an exponent.
     private static final double WHOLE_MAX = 0x1p52;
 
     private final StoredObject merged;
@@ -71,6 +72,7 @@ final class ElementDescriptions {
     /// Describes what clients see of an element or a removal that has not been superseded.
     String effectOf(Sibling sibling, Element element) {
         Value name = element.name();
+        // An element without a name is a removal: it removes the elements that its writer had seen.
         if (name == null) {
             return "removed what it knew of";
         }
@@ -81,9 +83,11 @@ final class ElementDescriptions {
             return hidden();
         }
         Sibling last = visible.get(name);
+        // Increments of an element all count. None of them replaces another.
         if (sibling.amountInElement() != null) {
             return "is counted";
         }
+        // A member of a set has no value, so concurrent additions of it do not compete.
         boolean isShown = type == KeyType.SET || (last != null && last.dot().equals(sibling.dot()));
         return isShown ? "in place" : "a later write of it is in place";
     }

@@ -151,7 +151,8 @@ final class ExplanationReport {
         return (versions == 1 ? "it is the only version" : whyOf(versions)) + addedParts();
     }
 
-    /// Describes the parts that data types add to the visible value, such as the increments of a counter.
+    /// Describes the parts that are added to the visible value. A part is a sibling that contributes to a value
+    /// instead of replacing it, such as one writer's increments of a counter.
     private String addedParts() {
         TreeMap<Integer, Part> parts = new TreeMap<>();
         for (Sibling sibling : merged.siblings()) {
@@ -179,6 +180,7 @@ final class ExplanationReport {
         return visible.stream().anyMatch(shown -> part.addedTo(shown.value(), merged, now.toEpochMilli()) != null);
     }
 
+    /// Explains why the visible value won against the other versions.
     private String whyOf(long versions) {
         return namespace.conflict() == ConflictRule.LAST_WRITER
                 ? "it is the latest of " + versions + " versions"
@@ -197,6 +199,8 @@ final class ExplanationReport {
         for (KeyReport.Shown shown : report.shown()) {
             StoredObject object = shown.object();
             if (object != null) {
+                // A replica whose context covers the event has seen it. If it does not hold it, a later write
+                // superseded it.
                 List<String> list = object.holds(sibling.dot())
                         ? held
                         : object.context().covers(sibling.dot()) ? superseded : missing;
@@ -295,6 +299,7 @@ final class ExplanationReport {
             for (Dot dot : liveEvents.keySet()) {
                 boolean lacks = !object.context().covers(dot);
                 behind |= lacks;
+                // The partition clock says that the replica applied the event, but the object shows no trace of it.
                 boolean isLost = lacks && shown.clock().clock().covers(dot);
                 if (isLost && lost.size() < LISTED_ELEMENTS_MAX) {
                     lost.add(event(dot));
@@ -325,6 +330,7 @@ final class ExplanationReport {
                         : Instant.ofEpochMilli(arrival.wallMillis()).toString());
     }
 
+    /// Formats the id of an event, such as `murmur-1/57`.
     private String event(Dot dot) {
         return writer(dot.actor()) + "/" + dot.counter();
     }

@@ -35,8 +35,9 @@ final class HealthReport {
                 .orElseThrow();
     }
 
-    /// Returns the number of available replicas in a set. In the joint stage of a move, a request needs a quorum of
-    /// both the old and the new replicas, so the worse of the two groups counts.
+    /// Returns the number of available replicas in a set. While a replica moves to another node, there is a joint
+    /// stage in which a request needs a quorum of both the old and the new replicas. In that stage, the worse of
+    /// the two counts.
     private static int availableIn(PartitionMap.ReplicaSet set, Set<NodeId> available) {
         int missing = missingIn(set.nodes(), available);
         return set.nodes().size()
@@ -64,6 +65,7 @@ final class HealthReport {
 
     private ClusterHealth assess() {
         List<String> warnings = warningsOf(status);
+        // Zero further failures: these namespaces lack a quorum already.
         if (!failingAfter(0).isEmpty()) {
             return new ClusterHealth(
                     FAILING,
@@ -72,6 +74,7 @@ final class HealthReport {
                     advice() + " The other nodes may still serve clients.",
                     warnings);
         }
+        // `owners` is the replication factor.
         if (availableNodes < status.members().size() || availableReplicas < cluster.owners() || isFetching()) {
             return new ClusterHealth(WARNING, "Degraded: " + cause() + "; " + margin() + ".", advice(), warnings);
         }
@@ -143,6 +146,7 @@ final class HealthReport {
     private List<String> failingAfter(int failures) {
         return cluster.namespaces().stream()
                 .filter(namespace ->
+                        // `writeOwners` and `readOwners` are the quorums W and R.
                         availableTo(namespace) - failures < Math.max(namespace.writeOwners(), namespace.readOwners()))
                 .map(NodeStatus.Namespace::name)
                 .toList();

@@ -51,6 +51,7 @@ final class HttpAccess {
     CompletionStage<HttpResponse> answer(
             HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> page) {
         User defaultUser = users.find(User.DEFAULT);
+        // A request without credentials acts as the default user, if that user is enabled and needs no password.
         User anonymous =
                 defaultUser != null && defaultUser.isOn() && defaultUser.needsNoPassword() ? defaultUser : null;
         if (request.getUri().path().startsWith(HEALTH)) {
@@ -65,6 +66,7 @@ final class HttpAccess {
         }
         String header = request.getHeader(AUTHORIZATION).map(HttpHeader::value).orElse(null);
         Login login = header == null ? null : parseLogin(header);
+        // A malformed header is rejected. It does not fall back to the anonymous user.
         CompletionStage<@Nullable User> found = login == null
                 ? CompletableFuture.completedFuture(header == null ? anonymous : null)
                 : users.login(login.name(), login.password().getBytes(StandardCharsets.UTF_8));
@@ -129,6 +131,7 @@ final class HttpAccess {
         if (refusal == null) {
             return null;
         } else if (request.getHeader(AUTHORIZATION).isEmpty()) {
+            // Reply 401 instead of 403, so that a browser asks for a user who has the permission.
             return unauthorized(request, false, user.name());
         }
         auditRefusal(

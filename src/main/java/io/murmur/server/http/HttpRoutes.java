@@ -87,6 +87,7 @@ final class HttpRoutes {
 
     private CompletionStage<HttpResponse> route(HttpRequest request) {
         try {
+            // These four pages accept POST requests, and check the method themselves. All others are read-only.
             if (request.getUri().path().equals(RecoverPage.PATH)) {
                 return recover.answer(request);
             } else if (request.getUri().path().equals(PlanPage.PATH)) {
@@ -126,6 +127,7 @@ final class HttpRoutes {
                 : Optional.of(textResponse(400, "GET takes no body here; send the request without one."));
     }
 
+    /// Handles the paths whose responses are built from memory, without waiting.
     private HttpResponse page(HttpRequest request) {
         return switch (request.getUri().path()) {
             case LIVE -> liveness();
@@ -179,6 +181,7 @@ final class HttpRoutes {
         }
     }
 
+    /// Turns a refused audit into a 503 response. Rethrows any other failure.
     private static HttpResponse refused(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof AuditRefused refused) {

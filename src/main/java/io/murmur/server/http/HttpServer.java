@@ -100,6 +100,7 @@ public final class HttpServer {
         HttpAccess access = new HttpAccess(sources.users(), sources.view(), new BrowserGuard(settings.browserHosts()));
         Flow<HttpRequest, HttpResponse, NotUsed> handler = Flow.<HttpRequest>create()
                 .mapAsync(1, request -> {
+                    // No page reads a body, but Pekko HTTP stalls the connection until the body is consumed.
                     request.discardEntityBytes(system);
                     return access.answer(request, pages::answer);
                 });

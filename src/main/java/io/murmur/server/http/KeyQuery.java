@@ -17,6 +17,7 @@ final class KeyQuery {
     static Key of(Query query) {
         String text = query.getOrElse("key", "");
         String hex = query.getOrElse("keyhex", "");
+        // Exactly one of the two parameters must be given.
         if (text.isEmpty() == hex.isEmpty()) {
             throw new IllegalArgumentException("Give the key with the parameter key, or in hexadecimal with keyhex.");
         }
@@ -34,6 +35,7 @@ final class KeyQuery {
 
     private static int databaseOf(Query query) {
         String text = query.getOrElse("database", "0");
+        // Comparing texts also rejects forms such as "+1" and "01", which `parseInt` would accept.
         for (int database = 0; database < Key.DATABASES; database++) {
             if (text.equals(Integer.toString(database))) {
                 return database;

@@ -17,6 +17,7 @@ final class LocalRequests {
                 .flatMap(address -> address.getAddress())
                 .orElse(null);
         try {
+            // An address belongs to this machine if one of its network interfaces has it.
             return from != null && (from.isLoopbackAddress() || NetworkInterface.getByInetAddress(from) != null);
         } catch (IOException unknown) {
             return false;

@@ -24,7 +24,7 @@ final class Names {
         return names.getOrDefault(node, node.toString());
     }
 
-    /// Returns the name of a constant as lower-case words, separated by spaces.
+    /// Returns the name of a constant as lower-case words: `WITHOUT_LEADER` becomes "without leader".
     static String words(Enum<?> constant) {
         return String.join(" ", List.of(constant.name().toLowerCase(Locale.ROOT).split("_", -1)));
     }

@@ -118,7 +118,8 @@ public interface NodeView {
             consensusPartitions = List.copyOf(consensusPartitions);
         }
 
-        /// Combines the results of two replication models. Only one of the models compares leaderless partitions.
+        /// Combines the results of two replication models, such as leaderless and Raft. At most one of the two
+        /// results has a report on leaderless partitions, and that report is kept.
         public AuditResult plus(AuditResult other) {
             return new AuditResult(
                     other.report.equals(AuditReport.EMPTY) ? report : other.report,
@@ -163,9 +164,8 @@ public interface NodeView {
     /// @param partition the partition in the partition map whose nodes hold the replicas
     record ConsensusKey(int partition, ShownKey shown) implements KeyState {}
 
-    /// An outage, with the current state of the keys that were written on both sides of it.
-    ///
-    /// @param conflictOutcomes the current state of each conflicting key, in the order of the outage's keys
+    /// An outage, with the current state of the keys that were written on both sides of it. An outage is a period
+    /// in which this node could not reach a peer.
     record OutageWithConflicts(Outage outage, List<ConflictOutcome> conflictOutcomes) {
         public OutageWithConflicts {
             conflictOutcomes = List.copyOf(conflictOutcomes);

@@ -56,6 +56,7 @@ final class OutageReport {
                 outage.writes(),
                 outage.objects(),
                 outage.bytes(),
+                // The time from the end of the outage until both nodes held the same data again.
                 outage.isHealed() ? (outage.agreedMillis() - until) / MILLIS_PER_SECOND : null,
                 outage.conflictCount(),
                 keys);

@@ -50,6 +50,7 @@ final class PlanPage {
 
     private static CompletionStage<HttpResponse> executeAction(Query query, PlanService service) {
         String action = query.getOrElse("action", "");
+        // The arguments of the action arrive as repeated parameters: `word=a&word=b`.
         List<String> words = query.toList().stream()
                 .filter(pair -> pair.first().equals("word"))
                 .map(pair -> pair.second())

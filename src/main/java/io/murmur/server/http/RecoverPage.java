@@ -58,6 +58,7 @@ final class RecoverPage {
                         .equals(recoveryService.remainingData().cluster())) {
             return HttpRoutes.textResponse(400, "The parameter cluster must be the id of this node's cluster.");
         }
+        // A GET request is a dry run. Only a POST request declares the other nodes lost.
         String obstacle = recoveryService.declare(List.of(nodes.split(",")), isPost);
         return obstacle == null
                 ? HttpRoutes.json(200, StatusJson.write(recoveryService.remainingData()))

@@ -158,6 +158,7 @@ final class StatusReport {
                 .map(NodeView.Member::id)
                 .filter(Objects::nonNull)
                 .toList();
+        // A replica on a node that is not a member is lost. That can be judged only if all members' ids are known.
         int lacking = ids.size() < members.size() ? 0 : partitionMap.partitionsWithLostReplica(ids);
         return new NodeStatus.Partitions(
                 owned, ownedFirst, byAvailable, lacking == 0 ? null : lacking, withEach ? each : null);
@@ -172,6 +173,7 @@ final class StatusReport {
         Set<NodeId> available = new TreeSet<>();
         for (NodeView.Member member : members) {
             NodeId id = member.id();
+            // This node is always reachable from itself, so its readiness counts instead.
             boolean isUp = id != null && (id.equals(identity.id()) ? readiness.isReady() : member.reachable());
             if (isUp && member.answers()) {
                 available.add(id);

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A snapshot of the blocked transactions, from which this class builds the documents for `/transactions` and
-/// `/status`. Immutable.
+/// `/status`. A transaction is blocked while its participants wait for the decision of a silent coordinator.
+/// Immutable.
 final class TransactionReport {
 
     private static final double MILLIS_PER_SECOND = 1000;
@@ -48,6 +49,7 @@ final class TransactionReport {
                     List.of(name, transaction.namespace()),
                     new NodeStatus.BlockedTransactions(
                             name, transaction.namespace(), 1, transaction.ageMillis() / MILLIS_PER_SECOND),
+                    // `blocked` is sorted oldest first, so the existing entry already has the greatest age.
                     (older, _) -> new NodeStatus.BlockedTransactions(
                             name, transaction.namespace(), older.count() + 1, older.oldestSeconds()));
         }

@@ -52,6 +52,7 @@ final class TransactionsPage {
 
     private static CompletionStage<HttpResponse> resolve(TransactionService service, String nameOrId) {
         TransactionReport report = new TransactionReport(service);
+        // A name can match several nodes, because a replacement may have the name of the node that it replaced.
         return report.nodesNamed(nameOrId).stream()
                 .map(service::resolve)
                 .reduce((one, other) -> one.thenCombine(other, TransactionsPage::union))

@@ -71,6 +71,7 @@ final class VerificationReport {
                 groups.of(audited.consensusPartitions(), ReplicationProtocol.PAXOS, withAll));
     }
 
+    /// Returns the worst verdict of all partitions. The constants of [Verdict] are ordered from best to worst.
     private static Verdict worst(NodeView.AuditResult audited) {
         return audited.consensusPartitions().stream()
                 .map(compared -> ConsensusVerificationReport.verdictOf(compared.found()))

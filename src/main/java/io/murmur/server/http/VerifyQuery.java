@@ -31,6 +31,7 @@ record VerifyQuery(List<Integer> partitions, boolean reads, boolean all, long ti
                 ticket(query.getOrElse("ticket", "0")));
     }
 
+    /// Parses one partition number, such as `7`, or an inclusive range, such as `0-15`.
     private static List<Integer> range(String text, int count) {
         Matcher range = RANGE.matcher(text);
         if (range.matches()) {

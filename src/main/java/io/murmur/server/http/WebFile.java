@@ -27,6 +27,7 @@ public record WebFile(String mediaType, String text) {
     /// The paths that may be served. The pattern ensures that a path cannot escape from these directories.
     private static final Pattern PATH = Pattern.compile("(?:dashboard|playground|lab)/[a-z-]+\\.(html|js|css|svg)");
 
+    /// Maps the served paths of the chart library uPlot to the files in its WebJar.
     private static final Map<String, String> CHART_FILES =
             Map.of("dashboard/uplot.js", "dist/uPlot.iife.min.js", "dashboard/uplot.css", "dist/uPlot.min.css");
 
@@ -55,6 +56,8 @@ public record WebFile(String mediaType, String text) {
         }
     }
 
+    /// Returns the directory of uPlot in its WebJar. The path contains the version, which Maven's metadata
+    /// provides.
     private static String chartsDirectory() throws IOException {
         Properties charts = new Properties();
         try (InputStream in = WebFile.class.getResourceAsStream(CHARTS_VERSION)) {

@@ -53,6 +53,7 @@ public final class NodeWarnings {
     }
 
     private void fetching(NodeStatus status) {
+        // `led` is the JSON name of the section on `raft` and `paxos` partitions.
         NodeStatus.ConsensusPartitions consensus = status.led();
         if (consensus != null && consensus.fetching() > 0) {
             NodeStatus.Cluster cluster = status.cluster();
@@ -77,6 +78,7 @@ public final class NodeWarnings {
         NodeStatus.Clock clock = status.clock();
         double lead = clock.leadSeconds();
         double guard = clock.guardSeconds();
+        // The guard is the clock offset at which the node refuses writes.
         if (guard > 0 && Math.abs(lead) > guard * CLOCK_WARNING_FRACTION) {
             found.add("the clock of " + status.node().name() + " runs " + Texts.seconds(Math.abs(lead))
                     + (lead > 0 ? " ahead of" : " behind") + " its peers'; it refuses writes at a difference of "

@@ -12,7 +12,9 @@ public final class StatusJson {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .defaultPropertyInclusion(JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_NULL))
+            // Helper methods such as `isReady()` must not become JSON fields.
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            // A newer release may send fields that this release does not know.
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
@@ -106,6 +108,7 @@ public final class StatusJson {
 
     private static <T> T read(byte[] json, Class<T> type) throws IOException {
         T document = MAPPER.readValue(json, type);
+        // Jackson returns null for the JSON text `null`.
         if (document == null) {
             throw new IOException("the document is null");
         }

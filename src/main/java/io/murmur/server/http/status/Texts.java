@@ -13,6 +13,7 @@ public final class Texts {
 
     private Texts() {}
 
+    /// Formats a size in binary units, such as `1.5 MiB` or `512 KiB`.
     public static String bytes(long bytes) {
         double value = bytes;
         int unit = 0;
@@ -23,10 +24,12 @@ public final class Texts {
         return (unit == 0 || value >= 100 ? whole(value) : tenths(value)) + " " + UNITS.get(unit);
     }
 
+    /// Formats a rate. Only rates between 0 and 10 get a decimal place.
     public static String rate(double perSecond) {
         return perSecond == 0 || perSecond >= 10 ? whole(perSecond) : tenths(perSecond);
     }
 
+    /// Formats a short duration, such as `250 ms` or `1.5 s`.
     public static String seconds(double seconds) {
         return seconds < 1 ? whole(seconds * 1000) + " ms" : tenths(seconds) + " s";
     }
