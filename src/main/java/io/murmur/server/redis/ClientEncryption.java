@@ -62,6 +62,7 @@ final class ClientEncryption {
                 pipeline.remove(TlsEvents.class);
             }
             context.fireChannelRead(message);
+            // Only the first bytes of a connection need to be examined.
             pipeline.remove((ChannelHandler) this);
         }
     }
@@ -73,6 +74,7 @@ final class ClientEncryption {
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             switch (event) {
+                // The connection need not know of a successful handshake, so the event is dropped.
                 case SslHandshakeCompletionEvent done when done.isSuccess() -> {}
                 case SslHandshakeCompletionEvent failed -> report(context, failed.cause());
                 // The client will send nothing more, but may still read replies.

@@ -39,6 +39,7 @@ final class ConnectionGate {
         this.connectionsMax = connectionsMax;
         this.dependencies = dependencies;
         this.encryption = encryption;
+        // With `true`, the group also closes channels that are added after it was closed.
         this.channels = new DefaultChannelGroup(executor, true);
     }
 
@@ -61,6 +62,7 @@ final class ConnectionGate {
         @Override
         protected void initChannel(Channel channel) {
             channels.add(channel);
+            // Rejected connections are counted too, so every close decrements the counter.
             var _ = channel.closeFuture().addListener(_ -> openConnections.decrementAndGet());
             if (openConnections.incrementAndGet() > connectionsMax) {
                 dependencies.statistics().rejected().increment();

@@ -148,6 +148,7 @@ public final class RedisServer {
         ClientEncryption encryption =
                 tls == null ? null : new ClientEncryption(tls, services.users().audit());
         RaftServices raft = services.raft();
+        // A single-threaded server with Raft or Paxos groups borrows the shard's thread (see `RaftServices`).
         this.ownsLoops = raft == null || raft.plan().get().isEmpty() || settings.threads() > 1;
         this.loops = raft == null || ownsLoops
                 ? newEventLoops("redis-door")
@@ -185,6 +186,7 @@ public final class RedisServer {
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, settings.backlog())
                 .option(ChannelOption.SO_REUSEADDR, true)
+                // No connection is accepted until `open` turns this on. Until then, clients wait in the backlog.
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)

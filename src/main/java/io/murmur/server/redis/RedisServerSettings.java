@@ -66,8 +66,9 @@ public record RedisServerSettings(
     public record ValueLimit(int bytesMax, boolean isConfigured) {
 
         private static final int DEFAULT_BYTES_MAX = 16 << 20;
-        /// The default limit is the heap size divided by this number. The number allows for the JVM reporting less
-        /// than the configured size, such as 192 MiB, because part of the heap is never in use.
+        /// The default limit is the heap size divided by this number. It is 45 instead of 48, because the JVM
+        /// reports slightly less than the configured heap size. A heap of 192 MiB thus still allows values of 4
+        /// MiB.
         private static final int HEAP_PER_BYTE = 45;
 
         /// Returns the default limit for a heap size, rounded down to whole MiB.
@@ -110,6 +111,7 @@ public record RedisServerSettings(
 
         /// Returns the default limit for a maximum heap size.
         public static ArgumentLimit inHeapOf(long heapBytes) {
+            // Rounds down to a multiple of 65,536.
             long arguments = heapBytes / HEAP_PER_ARGUMENT / OF_OTHERS * OF_OTHERS;
             return new ArgumentLimit(Math.clamp(arguments, OF_OTHERS, UPPER_BOUND), OF_OTHERS);
         }

@@ -110,6 +110,7 @@ final class ServerCommands {
             var sender = new GroupSender(
                     raft.plan(), raft.commands(), raft.meter(), cluster, (int) settings.commandTimeoutMillis());
             transactions = new GroupTransactions(sender, keys.arguments());
+            // The router sends commands on `raft` and `paxos` keys to their groups, bypassing the handlers above.
             registry.route(new GroupRouter(sender, transactions, keys.arguments(), cluster));
         }
         new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), keys.arguments()).register();
@@ -118,10 +119,12 @@ final class ServerCommands {
                 ? null
                 : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
         new BackupCommands(keys, server, queries, services.backedUp()).writeInto(registry);
+        // Commands that are left without a handler work only in consensus groups. On other keys they get this error.
         return registry.complete((facts, call) -> NamespaceErrors.needsLeader(facts, call, keys));
     }
 
     private static String version() {
+        // The version comes from the manifest of the jar, so it is missing when the classes run outside a jar.
         String version = RedisServer.class.getPackage().getImplementationVersion();
         return version == null ? "0.0.0" : version;
     }

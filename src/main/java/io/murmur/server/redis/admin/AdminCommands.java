@@ -61,6 +61,7 @@ public final class AdminCommands {
     }
 
     private void topology(Call call) {
+        // A client that knows the topology can move to another node by itself.
         call.session().noteFindsNodes();
         call.answer(TopologyCommand.replyOf(server.topology().topology()));
     }

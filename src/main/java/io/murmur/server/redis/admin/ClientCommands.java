@@ -94,6 +94,7 @@ final class ClientCommands {
         }
         List<Session> chosen = new ArrayList<>(server.sessions().all());
         boolean skipsSelf = true;
+        // Filters are pairs of a name and a value. As in Redis, the caller's own connection is spared by default.
         for (int at = 2; at < request.size(); at += 2) {
             if (at + 1 == request.size() || !applyFilter(chosen, request, at)) {
                 call.answer(SYNTAX_ERROR);
@@ -125,6 +126,7 @@ final class ClientCommands {
         } else if (request.is(at, "LADDR")) {
             chosen.removeIf(session -> !session.local().equals(wanted));
         } else {
+            // SKIPME removes nothing here. `kill` evaluates it.
             return request.is(at, "SKIPME") && (request.is(at + 1, "yes") || request.is(at + 1, "no"));
         }
         return true;
@@ -160,6 +162,7 @@ final class ClientCommands {
         } else if (request.is(2, "OFF")) {
             call.session().setReplyMode(ReplyMode.OFF);
         } else if (request.is(2, "SKIP")) {
+            // SKIP suppresses the reply to the next command. It has no effect while all replies are off.
             call.session()
                     .setReplyMode(call.session().replyMode() == ReplyMode.OFF ? ReplyMode.OFF : ReplyMode.SKIP_NEXT);
         } else {

@@ -74,6 +74,7 @@ final class ClusterCommands {
                     .append(node.host())
                     .append(':')
                     .append(node.port());
+            // `@0` is the port of the Redis cluster bus, which Murmur does not have.
             lines.append("@0 ").append(node.self() ? "myself," : "").append("master");
             lines.append(node.isUsable() ? "" : ",fail")
                     .append(node.port() == 0 ? ",noaddr" : "")
@@ -123,6 +124,7 @@ final class ClusterCommands {
     }
 
     void replicas(Call call) {
+        // Every node is shown as a master without replicas. The lookup only rejects an unknown id.
         nodeNamed(call.request());
         call.answer(Replies.EMPTY);
     }

@@ -26,6 +26,7 @@ final class ConnectionCommands {
         if (request.size() > 2) {
             call.answer(Reply.error("wrong number of arguments for 'ping' command"));
         } else if (call.session().isInSubscriberMode()) {
+            // A subscribed RESP2 client expects every reply in the format of a message.
             call.answer(
                     Reply.array(Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.at(1)) : Reply.bulk("")));
         } else {
@@ -51,6 +52,8 @@ final class ConnectionCommands {
         } else if (database < 0 || database >= Key.DATABASES) {
             call.answer(NO_SUCH_DATABASE);
         } else {
+            // The number is valid, but databases are not enabled. Record the client, so that `murmur status` can
+            // warn.
             server.statistics()
                     .refusedSelects()
                     .add(call.session(), (int) database, server.wallClock().millis());

@@ -67,6 +67,7 @@ final class InfoCommand {
             call.answer(new Reply.Verbatim(text.toString()));
             return;
         }
+        // Counting the keys is asynchronous, so this section comes last and its callback sends the reply.
         keyspace.accept(call, lines -> {
             if (lines != null) {
                 appendSection(text, wanted, KEYSPACE, () -> lines);

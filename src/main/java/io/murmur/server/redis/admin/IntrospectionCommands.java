@@ -52,6 +52,7 @@ final class IntrospectionCommands {
         }
         List<Reply> found = new ArrayList<>();
         for (int i = 2; i < request.size(); i++) {
+            // Clients write a subcommand as `client|list`. The table calls it `CLIENT LIST`.
             CommandFacts facts = table.find(request.text(i).replace('|', ' '));
             found.add(facts == null || !facts.isServed() ? Replies.NULL : describe(facts));
         }
@@ -115,6 +116,7 @@ final class IntrospectionCommands {
         };
     }
 
+    /// Replies with the keys of the command that follows `COMMAND GETKEYS`. `toReply` formats each key.
     private void answerKeys(Call call, BiFunction<KeyPositions.Use, Reply, Reply> toReply) {
         Request inner = call.request().from(2);
         CommandFacts subcommand = table.findSubcommand(inner);
@@ -128,6 +130,7 @@ final class IntrospectionCommands {
         } else {
             List<Reply> keys = new ArrayList<>();
             for (int at : facts.keys().in(inner)) {
+                // `keys.size()` is the position of this key among the keys of the command.
                 keys.add(toReply.apply(facts.useOfKey(keys.size(), inner), Reply.bulk(inner.at(at))));
             }
             call.answer(new Reply.Array(keys));

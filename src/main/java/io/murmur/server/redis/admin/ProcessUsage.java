@@ -31,6 +31,8 @@ final class ProcessUsage {
                 + sizeLines("total_system_memory", read("meminfo"), "MemTotal");
     }
 
+    /// Finds a line such as `VmRSS: 1024 kB`, and returns its size as two `INFO` lines: in bytes and
+    /// human-readable.
     private static String sizeLines(String field, String file, String label) {
         Matcher size = Pattern.compile(label + ":\\s+(\\d+) kB").matcher(file);
         if (!size.find()) {
@@ -44,6 +46,7 @@ final class ProcessUsage {
     static String cpuLines() {
         String line = read("self/stat");
         String[] words = line.substring(line.lastIndexOf(')') + 1).split(" ", -1);
+        // The system CPU time follows the user CPU time.
         return words.length <= USER_TICKS_AT + 1
                 ? ""
                 : "used_cpu_sys:" + seconds(words[USER_TICKS_AT + 1]) + "\r\nused_cpu_user:"

@@ -28,6 +28,7 @@ final class ServerCommands {
                     + ". Change other settings in the node's configuration file or with bin/murmur.");
 
     private final ServerFacts server;
+    /// The Redis settings that `CONFIG GET` shows. Most are constants that describe Murmur in the terms of Redis.
     private final Map<String, Supplier<String>> settings = new LinkedHashMap<>();
 
     ServerCommands(ServerFacts server) {
@@ -54,6 +55,7 @@ final class ServerCommands {
             var pattern =
                     new GlobPattern(request.text(i).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
             settings.forEach((name, value) -> {
+                // A setting that matches several patterns is listed once.
                 if (pattern.matches(name.getBytes(StandardCharsets.UTF_8)) && seen.put(name, name) == null) {
                     pairs.add(Reply.bulk(name));
                     pairs.add(Reply.bulk(value.get()));
@@ -65,6 +67,7 @@ final class ServerCommands {
 
     void configSet(Call call) {
         Request request = call.request();
+        // After `CONFIG SET` come pairs of a name and a value.
         if (request.size() % 2 != 0) {
             call.answer(Reply.error("syntax error"));
         } else if (request.size() > 4 || !request.is(2, EVENTS)) {

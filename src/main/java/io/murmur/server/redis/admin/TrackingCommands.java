@@ -66,6 +66,7 @@ public final class TrackingCommands {
         Session session = call.session();
         ParsedArguments parsed = parse(call.request());
         if (call.request().is(2, "ON")) {
+            // A `Reader` is the tracking state of a connection. It is null while tracking is off.
             Reader reader = session.reader();
             TrackingOptions options = optionsOf(parsed, reader == null ? null : reader.options());
             call.await(tracking.prepare(), _ -> {
@@ -82,6 +83,7 @@ public final class TrackingCommands {
 
     private ParsedArguments parse(Request request) {
         ParsedArguments parsed = new ParsedArguments();
+        // The options follow `CLIENT TRACKING ON|OFF`.
         int at = 3;
         while (at < request.size()) {
             int option = at++;
@@ -170,6 +172,7 @@ public final class TrackingCommands {
         } else {
             throw Arguments.syntaxError();
         }
+        // The mark applies to the next command. It means "track" in OPTIN mode, and "do not track" in OPTOUT mode.
         call.session().markCaching(true);
         call.answer(Replies.OK);
     }

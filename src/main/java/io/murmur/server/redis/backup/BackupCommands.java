@@ -154,8 +154,9 @@ public final class BackupCommands {
         return group;
     }
 
-    /// Handles `CUT group,... step id [argument]`. It sends one step of a consistent cut ([CutStep]) to the leaders
-    /// of the groups, and replies with an array of their replies.
+    /// Handles `CUT group,... step id [argument]`. A consistent cut is a state of several Raft groups that contains
+    /// each transaction completely or not at all. It is taken in several steps ([CutStep]). This method sends one
+    /// step to the leaders of the groups, and replies with an array of their replies.
     private void cut(Call call) {
         Request request = call.request();
         Stream<byte[]> words = Stream.concat(
@@ -192,12 +193,14 @@ public final class BackupCommands {
             case NamespaceKind.Paxos _ -> new PaxosKeys(call, queries(), group(request.text(3)));
             case NamespaceKind.Raft _ -> throw new CommandError("a raft namespace must be read with KV.BACKUP CUT");
         };
+        // Argument 6 is `reads-at-once`, and argument 4 is `hash`.
         new KeyPage(call, source, request.number(6, 1, READS_AT_ONCE_MAX))
                 .answer(server.cluster().databases(), request.number(4));
     }
 
     private KeyPage.Source leaderlessKeys(Call call, String namespace) {
         List<List<NodeId>> replicas = server.cluster().current().snapshot().replicas();
+        // Argument 3 is `part`, and argument 5 is `unasked`.
         int partition = call.request().number(3, 0, replicas.size() - 1);
         int readQuorum = replicas.get(partition).size() - call.request().number(5, 0, Byte.MAX_VALUE);
         return new LeaderlessKeys(call, dependencies, namespace, partition, Math.max(1, readQuorum));
@@ -218,6 +221,7 @@ public final class BackupCommands {
         if (isPaxos(call)) {
             throw new CommandError("the tokens of a paxos namespace are read with its fences");
         }
+        // Raising the token to 0 changes nothing, and replies with the current token.
         sendTokenCommand(call, Request.of(LockCommands.RAISE_TOKEN, "0"));
     }
 

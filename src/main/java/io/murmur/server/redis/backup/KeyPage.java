@@ -71,6 +71,7 @@ final class KeyPage {
         }
     }
 
+    /// Reads the keys batch by batch. If the page fills up first, the next page starts at the first unread key.
     private void read(List<Key> keys, Reply next) {
         if (keys.isEmpty() || bytes >= PAGE_BYTES || !call.renewTimeout()) {
             Reply from = keys.isEmpty() ? next : Reply.number(keys.getFirst().hash());
@@ -89,6 +90,7 @@ final class KeyPage {
                         keys.subList(0, count).stream().map(source::read).toList()),
                 reply -> {
                     if (reply instanceof Reply.Array(var read)) {
+                        // Skip the nil replies of keys that were deleted after they were listed.
                         read.stream().filter(Reply.Array.class::isInstance).forEach(found::add);
                         bytes += Replies.weightOf(reply);
                         call.keepOnly(bytes);

@@ -26,6 +26,7 @@ record LeaderlessKeys(Call call, DataDependencies dependencies, String namespace
 
     @Override
     public boolean wants(Key key) {
+        // All leaderless namespaces share the partitions, so a listing also contains keys of other namespaces.
         return dependencies.namespaces().of(key).name().equals(namespace);
     }
 

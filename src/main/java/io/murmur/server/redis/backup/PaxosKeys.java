@@ -33,6 +33,7 @@ record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyP
 
     @Override
     public boolean wants(Key key) {
+        // A group holds the keys of only one namespace.
         return true;
     }
 
@@ -48,6 +49,7 @@ record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyP
                 .thenApply(reply -> reply instanceof Reply.Array(var parts) ? dumped(key, parts) : reply);
     }
 
+    /// Converts the replies to `PEXPIRETIME` (element 0) and to the dump (element 1) into the reply for one key.
     private static Reply dumped(Key key, List<Reply> parts) {
         return parts.get(1) instanceof Reply.Bulk payload && parts.get(0) instanceof Reply.Int(var expiresAt)
                 ? KeyPage.replyOf(

@@ -30,6 +30,7 @@ public final class CausalSession {
     /// Records the events that the client sees in the outcome of an operation.
     public void observe(ClientOperation operation, Outcome outcome) {
         if (operation instanceof ClientOperation.OfKey ofKey) {
+            // A context is the version vector of a key: the writes of it that the outcome reflects.
             VersionVector observed = switch (outcome) {
                 case Outcome.Read(var object) -> object.context();
                 case Outcome.Written written -> written.past().context();

@@ -29,6 +29,7 @@ public final class ConnectionWrites {
 
     /// Returns the partitions whose writes are not known to be on at least `replicas` replicas.
     public List<Integer> unconfirmed(int replicas) {
+        // If the older writes are already on enough replicas, only the newer writes need to be checked.
         return (replicas <= confirmed ? fresh : all).stream().boxed().toList();
     }
 
@@ -38,6 +39,7 @@ public final class ConnectionWrites {
     /// @param reached the number of replicas that have the writes in those partitions
     /// @return the number of replicas that have all writes of the connection
     public int confirm(int wanted, int reached) {
+        // If only the newer writes were checked, the older writes still limit the result.
         confirmed = wanted <= confirmed ? Math.min(confirmed, reached) : reached;
         fresh.clear();
         return confirmed;

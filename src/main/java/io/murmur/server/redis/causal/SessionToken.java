@@ -42,6 +42,7 @@ public final class SessionToken {
             throw new MalformedBytes("the session token belongs to another cluster");
         }
         CausalSession session = new CausalSession(partitions);
+        // `in.count(max)` reads a number and rejects it if it exceeds `max`.
         int size = in.count(partitions.count());
         for (int i = 0; i < size; i++) {
             int partition = in.count(partitions.count() - 1);

@@ -58,7 +58,9 @@ final class OldMaps {
 
     private ShownCluster current;
     private @Nullable Long openedNanos;
+    /// The time at which replicas last moved, or null if they never did.
     private @Nullable Long movedNanos;
+    /// The time at which slots were last assigned to other nodes.
     private long changedNanos;
     private boolean hasSeenAll;
 
@@ -90,6 +92,7 @@ final class OldMaps {
     }
 
     private void remember(Set<NodeId> owners, BitSet own, long now) {
+        // Removing and inserting again keeps the entries ordered by age, so that the oldest is evicted.
         PastMap earlier = past.remove(owners);
         if (earlier != null) {
             own.or(earlier.own());
@@ -140,12 +143,16 @@ final class OldMaps {
         return reading == null ? reader.openedNanos : reading.nanos();
     }
 
+    /// Returns the partitions whose keys this client would miss if this node covered only its own slots.
     private BitSet missedBy(MapReader reader) {
         MapReader.Reading reading = reader.reading();
         BitSet missed = reading == null ? missedByHost(reader.host) : current.assignedOutside(reading.owners());
+        // A client contacts a node without slots only if it has an old map, but it is unknown which one.
         boolean isUnexpected = reading == null && current.assigned().isEmpty();
         past.forEach((owners, map) -> {
             if (isUnexpected || map.endedNanos() - since(reader) > 0) {
+                // The partitions that this node had in that map, and that now belong to a node that had no slots in
+                // it.
                 BitSet lost = current.assignedOutside(owners);
                 lost.and(map.own());
                 missed.or(lost);
@@ -154,6 +161,7 @@ final class OldMaps {
         return missed;
     }
 
+    /// Returns the partitions that are missed with any map that a connection from this host has read.
     private BitSet missedByHost(String host) {
         List<MapReader> ofHost = readers.getOrDefault(host, List.of());
         Set<Set<NodeId>> maps = new HashSet<>();
@@ -164,6 +172,7 @@ final class OldMaps {
         }
         BitSet missed = new BitSet();
         maps.stream()
+                // A client whose map gives this node no slots would not have sent the command here.
                 .filter(owners -> owners.contains(current.self().id()))
                 .forEach(owners -> missed.or(current.assignedOutside(owners)));
         return missed;

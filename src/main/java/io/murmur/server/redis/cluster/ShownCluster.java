@@ -126,6 +126,8 @@ public final class ShownCluster {
         return 2 * counted > replicas.size();
     }
 
+    /// Returns the first usable replica. Falls back to the first replica whose port is known, and then to this
+    /// node.
     private ClusterNode masterOf(
             List<NodeId> replicas, Map<NodeId, ClusterNode> byId, Predicate<ClusterNode> isUsable) {
         ClusterNode known = null;
@@ -154,6 +156,7 @@ public final class ShownCluster {
         return found;
     }
 
+    /// Merges consecutive partitions that have the same master into slot ranges.
     private static List<SlotRange> ranges(List<ClusterNode> masters, int slotsPer) {
         List<SlotRange> ranges = new ArrayList<>();
         int from = 0;
@@ -195,6 +198,8 @@ public final class ShownCluster {
         return mode == ServerMode.STANDALONE || listed.get(partition);
     }
 
+    /// Returns the [SlotShare] that stands for exactly the listed partitions, or [SlotShare#ALL] if there is none.
+    /// A share names this node and at most one unreachable node, and so fits into a `SCAN` cursor.
     private SlotShare ownShare() {
         List<ClusterNode> nodes = snapshot.nodes();
         List<ClusterNode> unusable =

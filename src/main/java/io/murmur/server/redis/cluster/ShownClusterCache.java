@@ -37,17 +37,17 @@ public final class ShownClusterCache {
         return mode == ServerMode.STANDALONE && view.hasDatabases() ? Key.DATABASES : 1;
     }
 
-    /// See [ClusterView#hasSequencedOnce].
+    /// Returns whether all members support `KV.ONCE` with a sequence number.
     public boolean hasSequencedOnce() {
         return view.hasSequencedOnce();
     }
 
-    /// See [ClusterView#hasFenceBackups].
+    /// Returns whether all members can back up and restore fences.
     public boolean hasFenceBackups() {
         return view.hasFenceBackups();
     }
 
-    /// See [ClusterView#hasLocks].
+    /// Returns whether all members support locks and fences.
     public boolean hasLocks() {
         return view.hasLocks();
     }
@@ -82,6 +82,7 @@ public final class ShownClusterCache {
     /// Returns the assignment for a command that lists or deletes keys. It includes the slots that the client could
     /// miss because its map is outdated.
     public ShownCluster forListing(MapReader reader) {
+        // `current()` also brings `oldMaps` up to date, so it is called in both modes.
         ShownCluster shown = current();
         return mode == ServerMode.STANDALONE ? shown : oldMaps.forListing(reader);
     }

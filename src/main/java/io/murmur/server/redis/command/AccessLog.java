@@ -65,11 +65,13 @@ public final class AccessLog {
         }
     }
 
+    /// Removes and returns the entry into which a new denial can be merged, or returns null if there is none.
     private @Nullable Entry removeRecent(Subject subject, long now) {
         Iterator<Entry> recent = entries.iterator();
         while (recent.hasNext()) {
             Entry entry = recent.next();
             if (now - entry.updatedMillis() > GROUPED_MILLIS) {
+                // The entries are ordered newest first, so all further entries are too old as well.
                 return null;
             }
             if (entry.subject().equals(subject)) {

@@ -191,6 +191,7 @@ public final class CommandRegistry {
             // selecting a database. Also, a transaction with a flush may be sent to its leader twice.
             entry = new Entry(entry.facts(), entry.shownName(), entry.handler(), true, false);
         }
+        // `restrictedUser` is null if the user may do everything, so that the checks can be skipped.
         User user = session.restrictedUser();
         entry = user == null ? entry : checkAccess(entry, request, session, user);
         return session.isInSubscriberMode() ? checkSubscriberMode(entry) : entry;
@@ -310,6 +311,7 @@ public final class CommandRegistry {
                             + " are allowed outside namespaces with protocol = raft or paxos: send it in parts"));
         }
         Registration known = served.get(request.at(0));
+        // A command with subcommands uses its own handler only if it comes without arguments, like `COMMAND`.
         if (known != null && !(known.isContainer() && request.size() > 1)) {
             return known.facts().accepts(request.size()) ? known.entry() : badArity(known.facts());
         }
@@ -361,6 +363,7 @@ public final class CommandRegistry {
         return Reply.texts(lines);
     }
 
+    /// Returns an entry that replies with an error. Inside `MULTI`, the error also makes the later `EXEC` fail.
     private static Entry refusal(String shownName, Reply reply) {
         return new Entry(null, shownName, call -> call.answer(call.session().refuse(reply)), false, false);
     }

@@ -45,12 +45,14 @@ final class Completions {
     void add(PendingOperation operation) {
         share.addQueued(weightOf(operation.outcome()));
         done.add(operation);
+        // Checking after the add leaves no gap: either `close` sees this operation, or this thread sees `closed`.
         if (closed) {
             discard();
         } else if (isWakeUpScheduled.compareAndSet(false, true)) {
             try {
                 loop.execute(work);
             } catch (RejectedExecutionException _) {
+                // The event loop has shut down, so the queue would never be drained.
                 close();
             }
         }

@@ -139,6 +139,7 @@ final class Connection implements Subscriber.Outlet {
     /// replies. Every event of the connection leads to a call of this method.
     void advance() {
         completions.beginTaking();
+        // A handler may call this method again. The loop of the outer call then picks up the new work.
         if (advancing || phase == Phase.CLOSED) {
             return;
         }
@@ -170,6 +171,7 @@ final class Connection implements Subscriber.Outlet {
     /// has capacity.
     private void deliver(PendingOperation operation, Outcome outcome) {
         long weight = OutcomeWeight.of(outcome);
+        // Rises at once to a larger outcome, and decays by a sixteenth with each smaller one.
         expectedWeight = Math.max(weight, expectedWeight - expectedWeight / 16);
         boolean fits = weight == 0
                 || (operation.command().heldBytes() + weight <= limits.memoryBytesHard()
@@ -219,6 +221,7 @@ final class Connection implements Subscriber.Outlet {
         if (dependencies.slowLog().isSlow(command.elapsedNanos()) && !command.isBlocking()) {
             dependencies.slowLog().add(command.request(), session, chain.whole());
         }
+        // The weight is the number of commands that this sample stands for, or 0 if the command is not sampled.
         int weight = dependencies.sampler().draw(chain.untilNanos());
         if (weight > 0) {
             command.addTo(dependencies.sampler(), chain.whole(), weight);
@@ -228,11 +231,13 @@ final class Connection implements Subscriber.Outlet {
     private void readRequests() {
         while (mayReadRequests() && hasRequests()) {
             switch (input.next()) {
+                // More bytes are needed, or the input buffer is reserving memory for a large argument.
                 case Decoded.Incomplete _, Decoded.Announced _ -> {}
                 case Decoded.Complete(var request) -> startCommand(request);
                 case Decoded.Skipped(var refusal) -> refuse(refusal);
                 case Decoded.ProtocolError(var message) -> {
                     dependencies.statistics().protocolErrors().increment();
+                    // The placeholder command makes the error follow the replies to earlier commands.
                     newCommand(Request.of("garbage")).answerAndClose(Reply.error("Protocol error: " + message));
                     phase = Phase.DRAINING;
                 }
@@ -258,10 +263,12 @@ final class Connection implements Subscriber.Outlet {
         command.track(TrackedRead.begin(session, entry.facts(), request));
         pushes.begin(command);
         barrier = entry.waitsForEarlier() && !command.publishes() ? command : null;
+        // `CLIENT REPLY SKIP` sets SKIP_NEXT. That becomes SKIP_THIS for one command, and then ON again.
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
             session.setReplyMode(ReplyMode.SKIP_THIS);
         }
         command.run(() -> entry.handler().handle(command));
+        // Set after the handler has run, because `HELLO` and `CLIENT REPLY` also apply to their own reply.
         command.setReplyFormat(session.protocol(), session.replyMode() != ReplyMode.ON);
         if (session.replyMode() == ReplyMode.SKIP_THIS) {
             session.setReplyMode(ReplyMode.ON);

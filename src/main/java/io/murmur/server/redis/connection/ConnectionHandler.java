@@ -86,6 +86,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         if (active.channel().isWritable()) {
             current.writer().resetUnsentLimit();
             current.advance();
+        // The outbound buffer is full, so the client may have stopped reading.
         } else if (!isCheckingStall) {
             isCheckingStall = true;
             scheduleStallCheck(active, current, current.writer().sentBytes(), 0);
@@ -112,6 +113,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         }
         ConnectionLimits limits = dependencies.limits();
         if (writer.sentBytes() > sentBytes) {
+            // The client has read something, so its idle time starts again at 0.
             scheduleStallCheck(active, current, writer.sentBytes(), 0);
         } else if (idleMillis >= limits.stallMillis()) {
             current.disconnect("the client stopped reading its replies");
@@ -130,6 +132,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         if (current != null && event instanceof ChannelInputShutdownEvent) {
             current.onInputClosed();
         } else if (current != null && event instanceof ChannelOutputShutdownEvent) {
+            // Replies are dropped from here on, so commands that waited for the client to read can finish.
             current.advance();
         }
     }

@@ -14,6 +14,7 @@ record ConnectionLoop(Channel channel) implements Executor {
 
     @Override
     public void execute(Runnable task) {
+        // `run` checks the thread again, because the connection may move while the task is queued.
         channel.eventLoop().execute(() -> run(task));
     }
 

@@ -26,6 +26,7 @@ final class Continuations {
 
     void add(Runnable action) {
         synchronized (this) {
+            // A non-null list means that `runAll` is already scheduled.
             if (waiting != null) {
                 waiting.add(action);
                 return;

@@ -61,6 +61,7 @@ final class InputBuffer {
 
     /// Adds a received chunk. This buffer becomes responsible for releasing it.
     void add(ByteBuf chunk) {
+        // The first chunk is never appended to, because the decoder's view of it would not include the new bytes.
         if (chunks.size() > 1 && chunks.getLast().writableBytes() >= chunk.readableBytes()) {
             // Append to the last chunk, because many small chunks would use far more memory than their content.
             waitingBytes += chunk.readableBytes();
@@ -113,6 +114,7 @@ final class InputBuffer {
             discard();
         }
         switch (decoded) {
+            // The decoder has read the length of a large argument, and waits to be told whether to accept it.
             case Decoded.Announced(int length) -> reserveMemory(length);
             case Decoded.Complete _ -> {
                 completedReservation = currentReservation;
@@ -151,6 +153,7 @@ final class InputBuffer {
     @SuppressWarnings("ReferenceEquality") // Each request has its own reservation.
     private void checkPace(LargeArguments.Reservation reservation) {
         if (reservation != currentReservation || reservationTimer != null) {
+            // The request is complete or was rejected, or it is waiting for memory for another argument.
             return;
         }
         if (large.hasWaiters()) {

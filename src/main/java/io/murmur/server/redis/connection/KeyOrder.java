@@ -86,6 +86,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
                 queue = new KeyQueue<>();
                 queues.put(key, queue);
             }
+            // An operation never overtakes waiting ones, even if it could share the lock. That keeps the order.
             if (!queue.waiting.isEmpty() || !queue.admits(operation)) {
                 queue.waiting.add(operation);
                 return;
@@ -127,6 +128,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
     /// does not block the others, because the reply to one of those may free the memory.
     void startReady() {
         if (starting) {
+            // `start` has called back into this class. The loop of the outer call starts the remaining operations.
             return;
         }
         starting = true;

@@ -103,6 +103,7 @@ public final class LargeArguments {
     }
 
     private boolean hasCapacityFor(long more) {
+        // A single argument may exceed the limit if it is alone. Otherwise it could never be read.
         return reservedBytes == 0 || reservedBytes + more <= bytesMax;
     }
 

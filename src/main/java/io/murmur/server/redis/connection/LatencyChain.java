@@ -26,6 +26,7 @@ record LatencyChain(
     LatencyBreakdown whole() {
         List<Span> path = new ArrayList<>();
         List<RemoteCallReport> hops = new ArrayList<>();
+        // The list runs from the newest operation to the oldest, so the spans are collected in reverse order.
         for (LatencyChain link = this; link != null; link = link.before()) {
             path.addAll(link.pathBackward());
             hops.addAll(0, link.hops());
@@ -33,6 +34,7 @@ record LatencyChain(
         return new LatencyBreakdown(path.reversed(), hops);
     }
 
+    /// Returns one report for each request that the operation sent to another node.
     private List<RemoteCallReport> hops() {
         return operation == null ? List.of() : operation.hops();
     }

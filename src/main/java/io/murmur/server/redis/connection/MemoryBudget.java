@@ -35,6 +35,7 @@ public final class MemoryBudget {
     /// One connection's part of the budget.
     final class Share {
 
+        /// Closes the connection.
         private final Runnable end;
         private volatile long bytes;
 

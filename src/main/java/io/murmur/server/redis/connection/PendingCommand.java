@@ -222,6 +222,7 @@ final class PendingCommand implements Call {
             throw new IllegalStateException("the command " + request.text(0) + " was answered twice");
         }
         reply = given;
+        // The reply takes the place of the outcomes that are already counted, so only its excess is added.
         connection.hold(this, Math.max(0, Replies.weightOf(given) - heldBytes));
         count(given);
         if (firstWritten != null && lastWritten != null && !(given instanceof Reply.Failure)) {
@@ -289,6 +290,7 @@ final class PendingCommand implements Call {
             run(() -> {
                 throwIfFailed(failure);
                 then.accept(result);
+                // The callback may have changed the protocol, as `HELLO` does after a login.
                 protocol = session().protocol();
             });
             if (!wasAnswered) {
@@ -354,6 +356,8 @@ final class PendingCommand implements Call {
         for (Span span : path) {
             passed += span.nanos();
         }
+        // The DOOR stages are time spent in this server: DOOR_RETURN after the reply arrived, DOOR_LINE while the
+        // request waited for earlier commands, and DOOR for the rest before it was sent.
         Span.add(backward, Stage.DOOR_RETURN, self, now - leftNanos - passed);
         backward.addAll(path.reversed());
         // Drop requests that overlapped with this one. They ended earlier, so they are not on the critical path.

@@ -96,6 +96,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
     /// Returns the latency spans of this operation in reverse order. They cover the time in the server, at the
     /// coordinator and the replicas, and in the server again.
     List<Span> pathBackward(NodeId self, long nowNanos) {
+        // Both stages are time in this server before the operation starts. DOOR_LINE means that it was queued.
         Stage serverStage = wasQueued ? Stage.DOOR_LINE : Stage.DOOR;
         List<Span> path = new ArrayList<>(TYPICAL_SPAN_COUNT);
         OperationTrace operationTrace = trace;

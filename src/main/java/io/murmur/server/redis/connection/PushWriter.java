@@ -69,6 +69,7 @@ final class PushWriter {
         if (subscriber != null && isDue(subscriber.mailbox())) {
             Mailbox mailbox = subscriber.mailbox();
             Invalidations waiting = session.invalidations();
+            // If invalidations are waiting, finish at most one message, so that they can be written next.
             long until = waiting == null || waiting.isEmpty() ? limitOf(mailbox) : mailbox.written() + 1;
             mailbox.writeTo(writer.sink(), protocol, until, PORTION_BYTES);
         }
@@ -82,6 +83,7 @@ final class PushWriter {
             return;
         }
         Subscriber subscriber = session.subscriber();
+        // `isInPush` means that a message is only partly written. Nothing may be inserted into it.
         while (!waiting.isEmpty()
                 && writer.mayWrite()
                 && (subscriber == null || !subscriber.mailbox().isInPush())) {
@@ -130,6 +132,7 @@ final class PushWriter {
         if (subscriber == null) {
             return true;
         }
+        // Fixing the position keeps later messages from delaying the reply forever.
         replyAt = limitOf(subscriber.mailbox());
         return subscriber.mailbox().written() >= replyAt;
     }

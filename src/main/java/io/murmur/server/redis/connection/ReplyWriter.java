@@ -141,6 +141,7 @@ final class ReplyWriter {
     void notifyWhenSent() {
         if (!isNotificationPending && unsentBytes() > 0) {
             isNotificationPending = true;
+            // An empty write completes only after all earlier writes have completed.
             var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER)
                     .addListener(_ -> loop.run(() -> {
                         isNotificationPending = false;

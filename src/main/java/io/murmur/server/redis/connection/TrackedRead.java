@@ -30,7 +30,8 @@ record TrackedRead(Reader reader, List<TrackedKey> watches) {
         };
         String name = facts == null ? "" : facts.name();
         Transaction open = session.transaction();
-        // CLIENT CACHING applies to the next command other than CLIENT, or to a whole transaction.
+        // The mark of CLIENT CACHING applies to the next command other than CLIENT, or to a whole transaction. So
+        // CLIENT, MULTI and queued commands return here, and leave the mark in place.
         if (open == null
                 ? name.startsWith("CLIENT ") || name.equals("MULTI")
                 : !name.equals("EXEC") && !name.equals("DISCARD")) {

@@ -46,6 +46,7 @@ final class CrossGroupCommands {
         List<Key> keys = new ArrayList<>();
         CommandKeys.positionsOf(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
         boolean isMove = facts.name().equals("MOVE");
+        // The forms are `MOVE key db` and `COPY source destination [DB db]`. Index 0 means no target database.
         int databaseAt = isMove ? 2 : 0;
         for (int at = 3; facts.name().equals("COPY") && at + 1 < request.size(); at++) {
             databaseAt = request.is(at, "DB") ? at + 1 : databaseAt;
@@ -64,6 +65,7 @@ final class CrossGroupCommands {
         boolean isOnce = sequenced != null || call.requestForGroup().is(0, OnceCommands.NAME);
         Map<Key, GroupId> groups = groupsOf(keys.stream(), plan);
         if (sequenced != null) {
+            // The row that stores the reply is kept in the group of the first key.
             groups.put(sequenced.row(), Objects.requireNonNull(plan.groupOf(keys.getFirst())));
         }
         return new CrossGroup(

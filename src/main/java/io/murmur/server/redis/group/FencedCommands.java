@@ -18,8 +18,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Handles `KV.FENCE token command [argument...]` on the client's node. This class validates the wrapped command and
-/// routes it like any other command. The group receives the whole request and checks the fencing token.
+/// Handles `KV.FENCE token command [argument...]` on the client's node. The group executes the wrapped command only
+/// if its keys have not seen a higher fencing token, which protects them from a former holder of a lock.
+///
+/// This class validates the wrapped command and routes it like any other command. The group receives the whole
+/// request and checks the token.
 public final class FencedCommands {
 
     private static final Reply.Failure NOT_FENCED = new Reply.Failure(

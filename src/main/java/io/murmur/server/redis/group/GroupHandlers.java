@@ -56,6 +56,7 @@ final class GroupHandlers {
         GroupRequest request = GroupSender.requestOf(call, new GroupOperation.Command(call.requestForGroup()));
         Consumer<Reply> onReply = replyHandler(call, facts, group, request);
         if (isWritingScript(facts)) {
+            // A script may call FLUSHDB or FLUSHALL, which needs extra checks (see `GuardedFlush`).
             sender.sendWithFlushGuard(call, group, request, onReply);
         } else {
             sender.send(call, group, isRead(call, facts), blockingIfAllowed(request, call, facts), onReply);
@@ -110,6 +111,7 @@ final class GroupHandlers {
                     .mapToObj(at -> combine(first.get(at), second.get(at)))
                     .toList());
         }
+        // In the reply to `SCRIPT EXISTS`, 0 means that the group lacks the script.
         return other instanceof Reply.Failure || other.equals(Replies.ZERO) ? other : one;
     }
 

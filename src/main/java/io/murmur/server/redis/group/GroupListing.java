@@ -71,6 +71,7 @@ public final class GroupListing implements ClientOperations {
         }
         int timeout = (int) timeoutMillis;
         switch (operation) {
+            // A listing with an explicit quorum comes from a backup, and covers only leaderless keys.
             case ClientOperation.List list
             when list.readQuorum() == 0 -> {
                 List<GroupId> groups = plan.at(list.partition());
@@ -115,7 +116,8 @@ public final class GroupListing implements ClientOperations {
         });
     }
 
-    /// Converts the reply to a [GroupOperation.ListKeys] into a page of keys.
+    /// Converts the reply to a [GroupOperation.ListKeys] into a page of keys. The reply has the hash at which the
+    /// next page starts, a flag for the last page, and then the keys.
     public static Outcome parsePage(List<Reply> parts) {
         List<Key> keys = new ArrayList<>();
         for (Reply part : parts.subList(2, parts.size())) {
@@ -134,7 +136,9 @@ public final class GroupListing implements ClientOperations {
         send(group, 0, request, timeout, (reply, failure) -> {
             if (reply instanceof Reply.Array(var parts)) {
                 // Rows are sorted by hash. So the fraction of the hash range that the first page covers is an
-                // estimate of the fraction of all rows that it contains.
+                // estimate of the fraction of all rows that it contains. Shifting and multiplying by 2^-63 maps the
+                // unsigned hash to the range from 0 to 1. The factor rows / (rows - 1) corrects the bias of a small
+                // sample.
                 double share = mayEstimate && !isLast(parts)
                         ? (numberIn(parts.get(0)) >>> 1) * 0x1p-63 * rows / (rows - 1)
                         : 1;

@@ -181,6 +181,7 @@ public final class GroupRouter implements CommandRoute {
         if (isOnce(facts) || !groupsSupport(facts, request)) {
             return null;
         }
+        // The group that runs scripts and transactions that name no key, or null if there is none.
         GroupId group = plan.groupWithoutKeys();
         if (group == null && facts.group().equals("scripting") && facts.keys().hasAny()) {
             return GroupHandlers.reject(facts, NamespaceErrors.scriptWithoutKeys());
@@ -188,9 +189,11 @@ public final class GroupRouter implements CommandRoute {
         if (isInTransaction) {
             return group == null ? null : GroupHandlers.queue(facts, null);
         }
+        // The state RAFT marks commands that only groups can execute.
         if (facts.state() != CommandState.RAFT) {
             return null;
         }
+        // These are the subcommands of SCRIPT.
         if (facts.isSubcommand()) {
             return handlers.sendToAllGroups(facts);
         }

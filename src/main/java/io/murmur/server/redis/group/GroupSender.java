@@ -90,6 +90,7 @@ public final class GroupSender {
         User user = session.restrictedUser();
         boolean isResp3 = session.protocol() == RespVersion.RESP3;
         Reader reader = session.reader();
+        // With CLIENT TRACKING, the writer id lets NOLOOP recognize the connection's own writes.
         long writer = reader == null ? 0 : reader.writer();
         Client client = user != null
                         && (mayUseUndeclaredKeys(call.request())
@@ -119,6 +120,7 @@ public final class GroupSender {
     void send(Call call, GroupId group, boolean isRead, GroupRequest sent, Consumer<Reply> then) {
         Session session = call.session();
         long receivedNanos = System.nanoTime();
+        // Only a single Raft group executes the requests of a connection in the order in which they were sent.
         boolean keepsOrder = !plan().namespaceOf(group).isPaxos() && !(sent.operation() instanceof CrossGroup);
         session.order().submit(group, isRead, keepsOrder, () -> {
             long sentNanos = System.nanoTime();
@@ -144,6 +146,8 @@ public final class GroupSender {
 
                 @Override
                 public void gaveUp(boolean mayHaveRun) {
+                    // If the request may have been executed, a read is safe to retry, but the outcome of a write is
+                    // unknown.
                     fail(!mayHaveRun ? Failure.TOO_FEW_OWNERS : isRead ? Failure.TRY_AGAIN : Failure.UNKNOWN);
                 }
 
@@ -154,6 +158,7 @@ public final class GroupSender {
 
                 @Override
                 public boolean isAwaited() {
+                    // This method is called while a blocking command waits, so the session counts as blocked.
                     session.block();
                     return !hasLeft.get();
                 }

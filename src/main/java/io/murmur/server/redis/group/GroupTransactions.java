@@ -104,6 +104,7 @@ public final class GroupTransactions {
         List<Watched> watched = new ArrayList<>();
         byGroup.forEach((keyGroup, groupKeys) -> sender.send(
                 call, keyGroup, true, GroupSender.requestOf(call, GroupOperation.Watch.of(groupKeys)), reply -> {
+                    // The loop does not run if the group has replied with an error.
                     for (int i = 0; reply instanceof Reply.Array(var versions) && i < groupKeys.size(); i++) {
                         watched.add(new Watched(groupKeys.get(i), ((Reply.Int) versions.get(i)).value()));
                     }
@@ -175,12 +176,15 @@ public final class GroupTransactions {
                 transaction.commands().stream().map(Transaction.Queued::request).toList();
         boolean selects = transaction.database() != call.session().database();
         Consumer<Reply> answered = reply -> {
+            // An array means that the transaction was executed, so its SELECT applies to the connection.
             if (selects && reply instanceof Reply.Array) {
                 call.session().select(transaction.database());
             }
+            // For an empty transaction, drop the reply to the placeholder PING (see `operationOf`).
             then.accept(requests.isEmpty() && reply instanceof Reply.Array ? Replies.EMPTY : reply);
         };
         Sequenced once = isOnce ? OnceCommands.operationOf(call, requests) : null;
+        // For DISCARD, the group stores "aborted" as the reply, so that a delayed EXEC cannot succeed later.
         GroupOperation operation = once != null && discards(call.request())
                 ? new GroupOperation.Command(once.settling(Settlement.NO_KEY, Replies.NULL_ARRAY))
                 : operationOf(call.session(), transaction, requests, watched, group, once);

@@ -71,6 +71,7 @@ final class GuardedFlush {
 
     private void answered(Reply reply) {
         int neededPermits = FlushPermit.deniedDatabases(reply);
+        // No new permit is needed, so the reply is final. This also prevents endless retries.
         if ((neededPermits & ~permitted) == 0) {
             then.accept(permitted == 0 ? reply : withoutPermit(reply));
             return;
@@ -115,6 +116,7 @@ final class GuardedFlush {
         if (!(reply instanceof Reply.Array(var replies))) {
             return reply;
         }
+        // A single script was wrapped in a transaction together with the permit, so it is unwrapped again.
         return sent.operation() instanceof GroupOperation.Transaction
                 ? new Reply.Array(replies.subList(1, replies.size()))
                 : replies.getLast();

@@ -50,6 +50,7 @@ final class KeyByKey {
     void proceed() {
         while (failure == null && replies.size() < keys.size() && inFlight < (isRead ? CONCURRENT_READS_MAX : 1)) {
             int index = replies.size();
+            // Reserves the position of the reply, because replies may arrive in any order.
             replies.add(Replies.NULL);
             inFlight++;
             Key key = keys.get(index);
@@ -70,9 +71,11 @@ final class KeyByKey {
     private void onReply(int index, Reply reply) {
         inFlight--;
         if (failure == null) {
+            // MGET of one key replies with an array of one value.
             replies.set(index, reply instanceof Reply.Array(var values) ? values.getFirst() : reply);
             bytes += Replies.weightOf(reply);
             if (reply instanceof Reply.Failure) {
+                // If nothing was deleted yet, the client can be given the original error.
                 failure = isRead || count() == 0 ? reply : PARTLY_DONE;
             } else if (bytes > REPLY_BYTES_MAX && call.request().is(0, "MGET")) {
                 failure = TOO_LARGE;

@@ -38,6 +38,7 @@ public final class MergedPages {
             }
             whole = answered < sources ? null : failed != null ? failed : merged();
         }
+        // The callback runs outside the lock.
         if (whole != null) {
             then.accept(whole);
         }
@@ -48,6 +49,7 @@ public final class MergedPages {
         long end = 0;
         for (Outcome.Listed page : pages) {
             if (!page.last()) {
+                // `isLast` is still true at the first unfinished page, when there is no hash to compare with yet.
                 end = isLast || Long.compareUnsigned(page.nextHash(), end) < 0 ? page.nextHash() : end;
                 isLast = false;
             }

@@ -29,6 +29,7 @@ public final class NamespaceErrors {
     /// Returns the `CROSSSLOT` error for two keys that one command or transaction cannot use together. Either they
     /// are in different groups, or only one of them is in a group.
     static Reply crossSlot(Namespace one, Namespace other) {
+        // The keys are in different groups of one namespace, which is the case that Redis Cluster has too.
         if (one.equals(other)) {
             return Transaction.CROSS_SLOT;
         }

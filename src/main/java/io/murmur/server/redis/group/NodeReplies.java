@@ -71,6 +71,7 @@ final class NodeReplies implements Call {
         isAdvancing = true;
         while (answered == started && started < commands.size()) {
             Transaction.NodeCommand next = commands.get(started++);
+            // First copy the leader's replies to the commands that were queued before this one.
             while (replies.size() < next.position()) {
                 replies.add(leaderReplies.next());
             }

@@ -129,6 +129,7 @@ final class OnceCommands {
     /// id, so that a user can neither read the replies of another user nor supersede that user's operations.
     static Sequenced operationOf(Call call, List<Request> commands) {
         String user = call.session().user().name();
+        // The user's name is written with its length, so that two pairs of user and id never give the same bytes.
         byte[] id = new BytesWriter(1 + call.request().at(1).length)
                 .bytes(Value.of(user.equals(User.DEFAULT) ? "" : user).bytes())
                 .raw(call.request().at(1))

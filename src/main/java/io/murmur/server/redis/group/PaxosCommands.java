@@ -48,6 +48,7 @@ final class PaxosCommands {
                 new KeyByKey(call, facts, keys, plan, sender).proceed();
             }
         };
+        // The command has several steps, so it must not overlap with other commands of its connection.
         return GroupHandlers.routed(facts, handler, true);
     }
 }

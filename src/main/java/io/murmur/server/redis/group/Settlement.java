@@ -43,6 +43,7 @@ record Settlement(GroupSender sender, Call call, GroupId group, GroupRequest sen
             return then;
         }
         return reply -> {
+            // A null array is the reply to a transaction whose watched key has changed.
             if (isAborted(reply) || (Sequenced.opens(first) && reply.equals(Replies.NULL_ARRAY))) {
                 Request settling = Objects.requireNonNull(Sequenced.in(first)).settling(key.get(), reply);
                 sender.send(call, group, false, sent.with(new GroupOperation.Command(settling)), then);

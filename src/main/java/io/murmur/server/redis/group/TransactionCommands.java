@@ -65,12 +65,14 @@ public final class TransactionCommands {
             call.answer(Reply.error("EXEC without MULTI"));
             return;
         }
+        // A plain EXEC has no arguments, so a longer request is a KV.ONCE.
         boolean isOnce = call.request().size() > 1;
         boolean discards = GroupTransactions.discards(call.request());
         WatchedKeys watched = discards ? WatchedKeys.NONE : session.watched();
         session.watch(WatchedKeys.NONE);
         boolean isEmpty = groups != null && groups.isInUse() && open.isEmpty();
         Reply onceError = isOnce ? once.validateTransactionEnd(call.request(), session) : null;
+        // An error of KV.ONCE takes precedence. An empty transaction is not rejected if the cluster has groups.
         Reply refusal = onceError != null || isEmpty ? onceError : open.refusal();
         session.endTransaction(refusal != null);
         if (refusal != null) {
@@ -78,6 +80,7 @@ public final class TransactionCommands {
             return;
         }
         NodeReplies replies = new NodeReplies(call, registry, open.nodeCommands());
+        // With no command for a group and no watched key, no leader needs to be asked.
         if (open.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
             replies.completeWith(discards ? Replies.NULL_ARRAY : Replies.EMPTY);
         } else if (groups != null) {

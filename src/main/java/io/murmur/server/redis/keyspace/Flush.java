@@ -114,6 +114,7 @@ final class Flush implements KeyWalk.Visitor {
         return shouldStop ? 0 : Math.max(0, KEYS_AT_ONCE - batch.size());
     }
 
+    /// Deletes the collected batch. If there is none, continues with the next database or replies.
     @Override
     public void stopped() {
         if (batch.isEmpty() && database < lastDatabase && !shouldStop) {
@@ -138,6 +139,7 @@ final class Flush implements KeyWalk.Visitor {
                 call.submit(deleteOf(key, object.past()), this::deleted);
                 return;
             }
+        // A `raft` or `paxos` key: a read returns only its type, which is null if the key does not exist.
         } else if (outcome instanceof Outcome.Described(var type, _)) {
             if (type != null) {
                 call.submit(deleteOf(key, CausalPast.of(VersionVector.EMPTY)), this::deleted);
@@ -183,6 +185,7 @@ final class Flush implements KeyWalk.Visitor {
         waiting--;
         if (waiting == 0) {
             call.keepOnly(0);
+            // After a failure, the flush continues only as long as each batch deletes something.
             boolean madeNoProgress = failed != null && deleted == deletedBefore;
             shouldStop |= madeNoProgress || (!call.renewTimeout() && !isAtEnd());
             walk.proceed();

@@ -70,6 +70,7 @@ final class GroupFlush implements FlushCoordinator.Host {
         new FlushCoordinator(
                         groups.stream().filter(this::isRaft).toList(),
                         group -> plan.namespaceOf(group).commit() != CommitProtocol.OFF,
+                        // A bit mask with the bits from `firstDatabase` to `lastDatabase` set.
                         (2 << lastDatabase) - (1 << firstDatabase),
                         this,
                         Safeguards.ALL)
@@ -153,6 +154,7 @@ final class GroupFlush implements FlushCoordinator.Host {
     private void onPageReply(Page page, Reply reply) {
         inFlight--;
         if (reply instanceof Reply.Array(var parts)) {
+            // The reply has the number of deleted keys and, unless this was the last page, the next hash.
             keys += ((Reply.Int) parts.getFirst()).value();
             if (parts.size() > 1) {
                 pages.addFirst(new Page(page.group(), page.database(), ((Reply.Int) parts.getLast()).value()));

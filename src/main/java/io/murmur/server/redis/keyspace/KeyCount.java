@@ -30,6 +30,7 @@ final class KeyCount {
         }
     }
 
+    /// Adds up the counts of the partitions, and passes on the total or the first failure.
     private static final class Sum {
 
         private final Consumer<Outcome> then;

@@ -43,6 +43,7 @@ final class KeyList implements KeyWalk.Visitor {
 
     @Override
     public void take(List<Key> keys) {
+        // Bounds the work of matching, because a glob pattern can be very expensive.
         MatchLimit limit = new MatchLimit();
         for (Key key : keys) {
             byte[] name = key.name();

@@ -40,6 +40,7 @@ public final class KeySearch implements KeyWalk.Visitor {
             then.accept(found);
             return;
         }
+        // Takes the lowest remaining database out of the bit mask.
         int database = Integer.numberOfTrailingZeros(databasesLeft);
         databasesLeft &= ~(1 << database);
         new KeyWalk(call, cluster, this, ScanCursor.START_OF_ALL, database).proceed();

@@ -52,6 +52,7 @@ final class KeyWalk {
     private int slot;
     private long hash;
     private int pagesRequested;
+    /// The number of keys that were passed to the visitor so far.
     private long shown;
     private boolean listsOnePartition;
 
@@ -117,6 +118,7 @@ final class KeyWalk {
         pagesRequested += pages.length;
         for (int i = 0; i < pages.length; i++) {
             int index = i;
+            // Only the first partition continues at `hash`. The others start at their beginning.
             call.submit(new ClientOperation.List(chosen.get(i), i == 0 ? hash : 0, wanted, database), outcome -> {
                 pages[index] = outcome;
                 waiting[0]--;
@@ -129,6 +131,7 @@ final class KeyWalk {
 
     /// Returns the partitions to list next. The list is empty at the end of the iteration.
     private List<Integer> choose(int wanted) {
+        // The number of keys wanted, divided by the average number of keys per page so far.
         long atOnce = listsOnePartition
                 ? 1
                 : Math.clamp(wanted * (long) pagesRequested / Math.max(1, shown), 1, CONCURRENT_PARTITIONS_MAX);
@@ -172,6 +175,7 @@ final class KeyWalk {
             slot = last ? slot + partitions.slotsPer() : slot;
             shown += keys.size();
             visitor.take(keys);
+            // If this partition has more keys, the pages of the later partitions are dropped and requested again.
             if (!last || visitor.wanted() == 0) {
                 break;
             }

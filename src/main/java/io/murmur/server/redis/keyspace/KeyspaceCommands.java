@@ -75,6 +75,7 @@ public final class KeyspaceCommands {
             return;
         }
         GroupPlan plan = groups.plan().get();
+        // Each group belongs to one partition. This node flushes the groups of the partitions that it lists.
         List<GroupId> listed = plan.replicas().keySet().stream()
                 .filter(group -> shown.isListed(plan.homeOf(group)))
                 .toList();

@@ -72,6 +72,7 @@ public final class KeyspaceLines {
     private void addLines(Call call, KeyCounts all, int first, String lines, Consumer<@Nullable String> then) {
         int database = first;
         StringBuilder known = new StringBuilder(lines);
+        // Uses cached samples, and stops at the first database that needs a new sample.
         for (; database < cluster.databases(); database++) {
             long keys = all.in(database);
             SampleResult found = last.get(database);
@@ -155,6 +156,7 @@ public final class KeyspaceLines {
         }
 
         private void add(Key key, Outcome outcome) {
+            // PLAIN stands for a key that does not exist or could not be read. Such a key is left out of the sample.
             long end = Lifetime.PLAIN;
             if (outcome instanceof Outcome.Read(var object)) {
                 end = dependencies.expiryOf(key, object);
@@ -180,6 +182,7 @@ public final class KeyspaceLines {
                         expiring,
                         millisLeft / Math.max(1, expiring),
                         dependencies.expiryOptions().now());
+                // A sample that covers the whole database is cheap to repeat, so it is not cached.
                 last.set(database, keys > SAMPLE || bytes >= SAMPLE_BYTES_MAX ? found : null);
                 then.accept(found.lineOf(database, keys));
             }

@@ -76,6 +76,7 @@ final class Scan implements KeyWalk.Visitor {
         if (!isKnownHere) {
             return ScanCursor.START_OF_ALL;
         }
+        // After replicas have moved, the cursor's share means other partitions, so the scan covers all from here on.
         return shown.hasMoved() ? new ScanCursor(SlotShare.ALL, cursor.slot(), cursor.hash()) : cursor;
     }
 
@@ -134,6 +135,7 @@ final class Scan implements KeyWalk.Visitor {
     public int wanted() {
         boolean isEnough = listed >= count || walk.pagesRequested() >= PAGE_REQUESTS_MAX;
         if (isEnough) {
+            // Keep listing until the cursor has advanced. Otherwise the client would get the same page forever.
             return walk.hasMoved() ? 0 : COUNT_MAX;
         }
         return count - listed;
@@ -141,6 +143,7 @@ final class Scan implements KeyWalk.Visitor {
 
     @Override
     public void stopped() {
+        // The next page will list these keys again, so they are left out of this one.
         found.removeIf(key -> walk.isAhead(key, dependencies.namespaces()));
         String wanted = type;
         if (wanted == null) {

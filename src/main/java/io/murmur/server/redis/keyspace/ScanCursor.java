@@ -65,10 +65,12 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
         if (bits == 0) {
             return START;
         }
+        // The first layout: bit 52 is set, and all higher bits are clear.
         if ((bits & -MARK_OF_ALL) == MARK_OF_ALL) {
             int slot = (int) ((bits ^ MARK_OF_ALL) >>> HASH_BITS_OF_ALL);
             return new ScanCursor(SlotShare.ALL, slot, bits << (Long.SIZE - HASH_BITS_OF_ALL));
         }
+        // The bits above bit 49 are the prefix 001 or 010, or else the slot in the layout of the first release.
         int first = (int) (bits >>> SHARE_SHIFT);
         return switch (first) {
             case 1 -> ofShare(bits, FEW_NODES_BITS);
@@ -80,6 +82,7 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
     private static ScanCursor ofShare(long bits, int nodeBits) {
         int slot = (int) (bits >>> BITS_AFTER_SLOT) & (END_SLOT - 1);
         int nodes = (int) bits & ((1 << (2 * nodeBits)) - 1);
+        // Drops the two node indexes, and moves the hash bits to the top, which shifts out the prefix and the slot.
         long hash = bits >>> (2 * nodeBits) << (Long.SIZE - BITS_AFTER_SLOT + 2 * nodeBits);
         return new ScanCursor(new SlotShare(nodes >>> nodeBits, nodes & ((1 << nodeBits) - 1)), slot, hash);
     }

@@ -88,6 +88,7 @@ final class SlotCommands {
             }
             if (partitions.isEmpty() || count >= limit) {
                 answer();
+            // If the timeout cannot be renewed, the connection is closing, so the command ends without a reply.
             } else if (call.renewTimeout()) {
                 requestPage(last ? 0 : nextHash);
             }

@@ -30,6 +30,8 @@ public final class KeyEvents {
         }
         Key key = put.key();
         boolean hasChanged = outcome.number() > 0;
+        // The letter is the event class of `notify-keyspace-events`: $ string, h hash, s set, z sorted set, g
+        // generic.
         switch (nameOf(request)) {
             case "incr", "decr", "incrby", "decrby" -> broker.keyEvent('$', "incrby", key);
             case "hset", "hmset" -> broker.keyEvent('h', "hset", key);
@@ -44,7 +46,7 @@ public final class KeyEvents {
             case "pfmerge" -> broker.keyEvent('$', "pfadd", key);
             case "flushall", "flushdb", "persist", "rename", "move", "copy", "restore", "restore-asking" -> {
                 // A flush has no events. The other commands may write several times, or write without any effect.
-                // Their events are published with their reply, in answered().
+                // Their events are published with their reply, in onAnswered().
             }
             default -> wholeKeyWritten(key, put.mutation(), outcome.existed());
         }
@@ -92,6 +94,7 @@ public final class KeyEvents {
     }
 
     private static String nameOf(Request request) {
+        // KV.DELAYS wraps another command, whose name is its first argument.
         return request.text(request.is(0, "KV.DELAYS") ? 1 : 0).toLowerCase(Locale.ROOT);
     }
 }

@@ -90,6 +90,8 @@ public final class PubSubCommands {
         call.await(broker.publish(topic(request, 1, kind), request.at(2)), count -> call.answer(Reply.number(count)));
     }
 
+    /// Creates the handler of a `PUBSUB` subcommand. It first waits until the broker knows the subscriptions of
+    /// other nodes.
     private CommandHandler query(Function<Request, Reply> answer) {
         return call -> call.await(broker.informed(), _ -> call.answer(answer.apply(call.request())));
     }

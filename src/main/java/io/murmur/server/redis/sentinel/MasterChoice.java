@@ -28,6 +28,7 @@ final class MasterChoice {
     /// A change of the master: clients of `from` should move to `to`.
     record Switch(Topology.Member from, Topology.Member to) {}
 
+    /// The members that clients may be sent to, starting with the preferred one.
     private List<Topology.Member> eligible = List.of();
     private Topology.@Nullable Member master;
     private long preferredSinceMillis;
@@ -65,6 +66,7 @@ final class MasterChoice {
 
     private void choose(long nowMillis) {
         Topology.Member last = master;
+        // Keep an eligible master until another node has been preferred for long enough.
         if (last != null
                 && eligible.stream().anyMatch(last::hasSameAddressAs)
                 && nowMillis - preferredSinceMillis < SETTLE_MILLIS) {
@@ -73,6 +75,7 @@ final class MasterChoice {
         Topology.Member next = eligible.isEmpty() ? null : eligible.getFirst();
         master = next;
         if (last == null) {
+            // The former master was recorded when it was lost. Its announcement is delayed again from now.
             announceAtMillis = nowMillis + ANNOUNCE_MILLIS;
         } else if (next == null || !next.hasSameAddressAs(last)) {
             scheduleAnnouncement(last, nowMillis);

@@ -82,6 +82,7 @@ public final class SentinelCommands {
             return MASTER_ROLE;
         }
         Topology.Member master = state.master();
+        // The fields of a replica's ROLE: role, host and port of the master, link state, and replication offset.
         return Reply.array(
                 Reply.bulk("slave"),
                 Reply.bulk(master == null ? "?" : master.node().host()),

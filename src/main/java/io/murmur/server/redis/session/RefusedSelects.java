@@ -31,6 +31,7 @@ public final class RefusedSelects {
     /// Records a rejected `SELECT`, and logs a warning the first time for each program.
     public void add(Session session, int database, long nowMillis) {
         Program program = new Program(session.remoteHost(), session.user().name(), session.clientName(), database);
+        // Bounds the memory. Programs that are already recorded are still counted.
         if (byProgram.size() >= PROGRAMS_MAX && !byProgram.containsKey(program)) {
             return;
         }

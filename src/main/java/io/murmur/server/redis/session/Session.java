@@ -86,6 +86,7 @@ public final class Session {
         refresh(directory);
         name = "";
         protocol = RespVersion.RESP2;
+        // A `CLIENT REPLY SKIP` that came just before still applies to the reply to RESET.
         replyMode = replyMode == ReplyMode.SKIP_THIS ? ReplyMode.SKIP_THIS : ReplyMode.ON;
         causal = null;
         endTransaction(false);
@@ -140,6 +141,7 @@ public final class Session {
             usage = newUsage;
         }
         user = now;
+        // Null lets every command skip the permission checks.
         restrictedUser = now.isUnlimited() && now.mayUseAllChannels() && newUsage == null ? null : now;
         return true;
     }
@@ -149,12 +151,14 @@ public final class Session {
     synchronized void refresh(SessionDirectory directory) {
         User now = directory.users().find(user.name());
         if (now == null) {
+            // The user was deleted. A blank user has no permissions for the commands that are still pending.
             switchUser(User.blank(user.name()), usage);
             link.drain();
         } else if (hasLoggedIn() || (now.isOn() && now.needsNoPassword())) {
             switchUser(now, directory.usageOf(now.name()));
             Subscriber known = subscriber;
             if (known != null && !now.mayUseAllChannels()) {
+                // Closes the connection unless the user may still use all subscribed topics.
                 known.unlessAll(
                         topic -> user.mayUseChannel(topic.name().bytes(), topic.kind() == Topic.Kind.PATTERN),
                         link::close);
@@ -514,6 +518,7 @@ public final class Session {
     /// Records the last command, for `CLIENT LIST`.
     public void recordCommand(String shownName, long nowMillis) {
         commands++;
+        // Reading first avoids a volatile write when the client repeats a command.
         if (!Objects.equals(lastCommand, shownName)) {
             lastCommand = shownName;
         }

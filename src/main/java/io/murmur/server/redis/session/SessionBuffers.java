@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// it several times per command, and therefore uses opaque writes, which need no memory barrier.
 public final class SessionBuffers {
 
+    // The indexes in `counters`. PUSHES counts messages, and the others count bytes.
     private static final int INPUT = 0;
     private static final int COMMANDS = 1;
     private static final int TRANSACTION = 2;

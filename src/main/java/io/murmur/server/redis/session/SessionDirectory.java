@@ -28,6 +28,7 @@ public final class SessionDirectory {
     public Session open(String remote, String local, long nowMillis, SessionLink link) {
         Session session = new Session(lastId.incrementAndGet(), remote, local, nowMillis, link);
         sessions.put(session.id(), session);
+        // Logs the session in as the default user if that user needs no password.
         session.refresh(this);
         return session;
     }

@@ -176,6 +176,7 @@ public final class Transaction {
         }
     }
 
+    /// Records that a command was rejected, so that `EXEC` fails.
     void refuse(Reply.Failure failure) {
         if (!isReportedAtOnce(failure)) {
             add();
@@ -185,6 +186,7 @@ public final class Transaction {
 
     private void fail(Reply.Failure failure) {
         firstError = firstError == null ? failure : firstError;
+        // `EXEC` will fail, so the stored commands are not needed.
         commands.clear();
         nodeCommands.clear();
     }
@@ -203,6 +205,7 @@ public final class Transaction {
             String reason = isReportedAtOnce(known) ? "." : ": " + known.code() + " " + known.message();
             return aborted(" because of previous errors" + reason);
         } else if (accepted > 0 && accepted == queued()) {
+            // Every queued command was stored, so the transaction can be executed.
             return null;
         } else if (unsupportedCount > 0 && accepted + unsupportedCount == queued()) {
             return aborted(

@@ -20,7 +20,7 @@ public record WatchedKeys(@Nullable GroupId group, List<Watched> keys, boolean i
         keys = List.copyOf(keys);
     }
 
-    /// Returns a copy that also contains `others`.
+    /// Returns a copy that also contains `others`, and whose group is `otherGroup`.
     public WatchedKeys with(GroupId otherGroup, List<Watched> others) {
         List<Watched> all = new ArrayList<>(keys);
         all.addAll(others);

@@ -39,6 +39,7 @@ public final class CommandStatistics {
     }
 
     private Counters of(String name) {
+        // A plain `get` takes no lock, unlike `computeIfAbsent` in some cases.
         Counters known = byName.get(name);
         return known != null ? known : byName.computeIfAbsent(name, _ -> new Counters());
     }

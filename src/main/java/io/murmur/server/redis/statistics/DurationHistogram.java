@@ -22,11 +22,14 @@ final class DurationHistogram {
         nanos.add(durationNanos);
     }
 
+    /// Returns the bucket of a duration. Values below 32 have a bucket each. A larger value is shifted right until
+    /// its five highest bits remain, and each step of the shift adds 16 to the bucket number.
     private static int bucketOf(long value) {
         int shift = Math.max(0, Long.SIZE - 1 - Long.numberOfLeadingZeros(value) - SUB_BITS);
         return shift * SUB_BUCKETS + (int) (value >>> shift);
     }
 
+    /// Returns the largest duration that falls into a bucket. This is the inverse of [#bucketOf].
     private static long upperBoundOf(int bucket) {
         int shift = Math.max(0, bucket / SUB_BUCKETS - 1);
         return ((bucket - (long) shift * SUB_BUCKETS + 1) << shift) - 1;

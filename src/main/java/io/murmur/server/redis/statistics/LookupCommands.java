@@ -18,6 +18,7 @@ public final class LookupCommands {
         this.names = new NameTable<>(table.all().size());
         table.all().stream()
                 .filter(LookupCommands::counts)
+                // For a subcommand such as `OBJECT ENCODING`, only the first word is looked up.
                 .map(facts -> facts.name().split(" ", -1)[0])
                 .distinct()
                 .forEach(name -> names.put(name, true));

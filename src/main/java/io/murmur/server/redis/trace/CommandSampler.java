@@ -86,6 +86,7 @@ public final class CommandSampler {
     private static @Nullable Key firstKeyOf(CommandFacts facts, Request request, int database) {
         int at = facts.keys().first();
         try {
+            // Commands such as EVAL have no fixed key position, so their keys must be parsed.
             at = at > 0 ? at : facts.keys().in(request).stream().findFirst().orElse(0);
         } catch (CommandError _) {
             // The keys cannot be parsed. The client has already received an error for this.
@@ -95,6 +96,7 @@ public final class CommandSampler {
             return null;
         }
         byte[] name = request.at(at);
+        // One byte more than the limit is kept, so that a truncated key can be recognized as too long.
         return Key.in(database, Arrays.copyOf(name, Math.min(name.length, SamplePeriod.HOT_KEY_BYTES_MAX + 1)));
     }
 
@@ -120,6 +122,7 @@ public final class CommandSampler {
             finished = hasStopped
                     ? new Finished(new SamplePeriod(), 0)
                     : new Finished(current, (nowNanos - currentSinceNanos) / NANOS_PER_SECOND);
+            // Chooses the interval that would have given the target number of samples in the last period.
             interval = Math.clamp(finished.period().commands() / TARGET_SAMPLES, 1, INTERVAL_MAX);
             current = new SamplePeriod();
             currentSinceNanos = nowNanos;

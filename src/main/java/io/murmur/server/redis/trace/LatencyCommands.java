@@ -54,6 +54,7 @@ final class LatencyCommands {
 
     private void reset(Call call) {
         Request request = call.request();
+        // Without arguments, LATENCY RESET applies to all events.
         boolean includesEvent = request.size() == 2;
         for (int i = 2; i < request.size(); i++) {
             includesEvent |= request.is(i, EVENT);

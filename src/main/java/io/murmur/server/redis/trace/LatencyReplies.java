@@ -104,6 +104,7 @@ final class LatencyReplies {
         return new Reply.Map(elements);
     }
 
+    /// Describes the reply of a remote node. It is critical if it is on the path that determined the total latency.
     private static String answerOf(RemoteCallReport hop) {
         if (!hop.isAnswered()) {
             return "not waited for";

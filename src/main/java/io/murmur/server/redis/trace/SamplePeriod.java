@@ -72,6 +72,8 @@ final class SamplePeriod {
         long faster = 0;
         for (Sample sample : group) {
             mean = mean.plus(sample.delay(), sample.weight() / count);
+            // The samples are sorted by latency, so p99 ends as the last one that starts within the fastest 99
+            // percent.
             p99 = faster < P99 * count ? sample.delay().total() : p99;
             faster += sample.weight();
         }

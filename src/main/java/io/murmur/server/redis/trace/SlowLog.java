@@ -32,7 +32,7 @@ public final class SlowLog {
     private static final Logger LOG = LoggerFactory.getLogger(SlowLog.class);
 
     private static final int ENTRIES_MAX = 128;
-    /// The maximum number of words in an entry, as in Redis.
+    /// The maximum number of arguments in an entry, including the command name, as in Redis.
     private static final int WORDS_MAX = 32;
     private static final int WORD_BYTES_MAX = 128;
     private static final long LOG_INTERVAL_MILLIS = 1_000;
@@ -66,6 +66,7 @@ public final class SlowLog {
         if (entries.size() > ENTRIES_MAX) {
             entries.removeLast();
         }
+        // Limits the rate of log lines. If the clock was set back, the command is logged.
         if (lastLoggedMillis != Long.MIN_VALUE
                 && now >= lastLoggedMillis
                 && now - lastLoggedMillis < LOG_INTERVAL_MILLIS) {
@@ -83,6 +84,7 @@ public final class SlowLog {
     }
 
     private static List<String> wordsOf(Request request) {
+        // If the list is cut, its last place is needed for the note on the omitted arguments.
         int kept = request.size() <= WORDS_MAX ? request.size() : WORDS_MAX - 1;
         List<String> words = new ArrayList<>(kept + 1);
         for (int i = 0; i < kept; i++) {

@@ -80,6 +80,7 @@ public final class TraceCommands {
         }
         List<Reply> entries = new ArrayList<>();
         for (SlowLog.Entry entry :
+                // A count of -1 asks for all entries.
                 slowLog.newest(count < 0 ? Integer.MAX_VALUE : (int) Math.min(count, Integer.MAX_VALUE))) {
             entries.add(toReply(entry));
         }

@@ -76,6 +76,7 @@ final class AclChanges {
     private static String withoutPasswords(List<String> words) {
         StringJoiner shown = new StringJoiner(" ", " ", "");
         for (String word : words) {
+            // In ACL rules, > and < add and remove a password, and # and ! add and remove a password hash.
             boolean isSecret = !word.isEmpty() && "><#!".indexOf(word.charAt(0)) >= 0;
             shown.add(isSecret ? word.charAt(0) + "..." : word);
         }

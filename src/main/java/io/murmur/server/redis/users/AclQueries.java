@@ -78,6 +78,7 @@ final class AclQueries {
             if (facts == null) {
                 throw new CommandError("Command '" + request.text(0) + "' not found");
             }
+            // The index at which the wrapped command starts, or 0 if this command wraps none.
             int wrappedAt = switch (facts.name()) {
                 case "KV.DELAYS" -> 1;
                 case "KV.FENCE" -> 2;
@@ -106,6 +107,7 @@ final class AclQueries {
         }
         byte[] bytes = new byte[PASSWORD_BITS_MAX / Byte.SIZE];
         random.nextBytes(bytes);
+        // Each hexadecimal digit holds four bits. The number of digits is rounded up.
         int digits = ((int) bits + 3) / 4;
         call.answer(Reply.bulk(HexFormat.of().formatHex(bytes).substring(0, digits)));
     }

@@ -43,6 +43,7 @@ final class LoginCommands {
         call.answer(new Reply.Simple("RESET"));
     }
 
+    /// Implements `AUTH [user] password`. Without a user name, it logs in as the default user.
     void auth(Call call) {
         Request request = call.request();
         User defaultUser = users.find(User.DEFAULT);

@@ -40,6 +40,7 @@ public record ElementAccess(DataDependencies dependencies, KeyType type) {
     /// collection.
     public void read(Call call, ElementsToReply toReply) {
         Key key = key(call, 1);
+        // A read quorum of 0 selects the namespace's default.
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             VisibleElements visibleElements = visibleElements(key, outcome);
             call.answer(visibleElements == null ? failureOf(outcome) : toReply.reply(visibleElements));

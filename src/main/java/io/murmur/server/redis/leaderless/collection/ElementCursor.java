@@ -35,6 +35,8 @@ final class ElementCursor {
     static long parse(String text) {
         try {
             long bits = Long.parseUnsignedLong(text);
+            // With the marker, the position is the lower 40 bits. Without it, this is a whole hash from an earlier
+            // release.
             return bits >>> POSITION_BITS == MARKER >>> POSITION_BITS
                     ? bits ^ MARKER
                     : bits >>> (Long.SIZE - POSITION_BITS);

@@ -39,6 +39,7 @@ record ElementPage(List<Value> names, long next) {
         List<Value> page = new ArrayList<>();
         for (int i = 0; i < left.size(); i++) {
             long at = left.get(i).hash;
+            // A full page still takes further elements with the same position, because a cursor cannot separate them.
             if (i >= count && at != left.get(i - 1).hash) {
                 return new ElementPage(page, at);
             }

@@ -33,6 +33,7 @@ public final class ElementScan {
     /// Parses the cursor and the options of the request.
     public static ElementScan parse(Request request) {
         ElementScan scan = new ElementScan(ElementCursor.parse(request.text(2)));
+        // The options follow the command name, the key and the cursor.
         int at = 3;
         while (at < request.size()) {
             at += scan.readOption(request, at);
@@ -64,6 +65,7 @@ public final class ElementScan {
         List<Reply> replies = new ArrayList<>();
         MatchLimit limit = new MatchLimit();
         for (Value name : page.names()) {
+            // As in Redis, the pattern is applied after the page is chosen, so a page may be empty.
             if (pattern != null && !pattern.matches(name.bytes(), limit)) {
                 continue;
             }

@@ -37,6 +37,7 @@ final class HashCommands {
         if (request.size() % 2 != 0) {
             throw Arguments.wrongNumber(request);
         }
+        // If a field is given twice, the last value wins, as in Redis.
         TreeMap<Value, PutElements.Entry> entries = new TreeMap<>();
         for (int i = 2; i < request.size(); i += 2) {
             Value field = Arguments.value(request, i);

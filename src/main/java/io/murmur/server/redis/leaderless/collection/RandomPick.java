@@ -73,6 +73,7 @@ public record RandomPick(boolean isSingle, int count, boolean withValues) {
 
     private <T> List<T> distinct(List<T> all) {
         int wanted = Math.min(count, all.size());
+        // A partial Fisher-Yates shuffle.
         for (int i = 0; i < wanted; i++) {
             Collections.swap(all, i, ThreadLocalRandom.current().nextInt(i, all.size()));
         }

@@ -60,6 +60,7 @@ final class SetAlgebra {
         if (keys > request.size() - 2) {
             throw new CommandError("Number of keys can't be greater than number of args");
         }
+        // The form is `SINTERCARD numkeys key... [LIMIT n]`, so the keys start at argument 2.
         int end = (int) keys + 2;
         long limit = limitAt(request, end);
         readAll(call, 2, end, all -> {
@@ -96,6 +97,7 @@ final class SetAlgebra {
     /// Reads the sets from argument `from` (inclusive) to `to` (exclusive), and replies with the result of `toReply`.
     private void readAll(Call call, int from, int to, Function<List<SortedSet<Value>>, Reply> toReply) {
         ReadCollector collector = new ReadCollector(call, to - from, toReply);
+        // Validates all keys before the first read is submitted.
         Key[] keys = new Key[to - from];
         for (int i = 0; i < keys.length; i++) {
             keys[i] = sets.key(call, from + i);

@@ -76,10 +76,12 @@ final class ContentWriter {
                         && dependencies.expiryOptions().cluster().hasExpiringElements();
                 writer.steps.add(new PutElements(
                         type, entriesOf(type, elements), expires ? keyContent.expiry() : Lifetime.KEPT));
+                // PLAIN means that the key does not expire.
                 if (keyContent.expiry() != Lifetime.PLAIN) {
                     writer.steps.add(new Mutation.Expire(keyContent.expiry()));
                 }
             }
+            // Leaderless keys cannot hold these kinds of content, so there is nothing to write.
             case Content.ExpiringHash _, Content.Items _, StreamContent _, Content.Unsupported _ -> {}
         }
         writer.submitNextStep();

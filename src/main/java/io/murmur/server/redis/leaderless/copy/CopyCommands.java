@@ -80,6 +80,7 @@ public final class CopyCommands {
             if (dependencies.typeOf(to, existing) != null) {
                 call.answer(Replies.ZERO);
             } else {
+                // The write supersedes only what this read saw, so a value that is written concurrently survives.
                 ContentWriter.write(call, dependencies, new ContentWriter.Target(to, content, existing.past()), then);
             }
         });

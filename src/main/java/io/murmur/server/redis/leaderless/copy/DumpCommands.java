@@ -53,6 +53,7 @@ final class DumpCommands {
         long expiry =
                 options.expiryOf(call.request(), dependencies.expiryOptions().countedFrom(), Lifetime.PLAIN);
         Content content = DumpReader.read(call.request().at(3), limits);
+        // The payload is valid, but has a type that leaderless keys cannot hold.
         if (content instanceof Content.Unsupported(var description)) {
             call.answer(new Reply.Failure(
                     "NOTSUPPORTED",
@@ -91,6 +92,7 @@ final class DumpCommands {
                     new ContentWriter.Target(key, keyContent, pastWhenAbsent),
                     () -> call.answer(Replies.OK));
         } else if (pastWhenAbsent != null) {
+            // The key is already absent, so there is nothing to delete.
             call.answer(Replies.OK);
         } else {
             call.submit(

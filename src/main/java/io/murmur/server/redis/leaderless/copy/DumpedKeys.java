@@ -24,6 +24,7 @@ public final class DumpedKeys {
         if (keyContent == null) {
             return null;
         }
+        // The payload holds the first value of a string. Its other concurrent values are stored separately.
         List<Value> siblings = keyContent.content() instanceof Content.Text
                 ? dependencies.visibleSiblings(key, object).stream()
                         .skip(1)

@@ -32,6 +32,7 @@ record KeyContent(Content content, long expiry) {
         TreeMap<Value, Value> elements = new TreeMap<>();
         CollectionView.of(object, type, dependencies.expiryOptions().now()).forEach((name, element) -> {
             Value value = element.value();
+            // The members of a set have no value.
             elements.put(name, value == null ? Value.EMPTY : value);
         });
         return new KeyContent(new Content.Elements(type, elements), lifetime);

@@ -71,6 +71,7 @@ final class BitCommands {
             long from = range.from(value.length());
             long to = range.to(value.length());
             long found = Bits.find(value.bytes(), bit == 1, from, to);
+            // The value has only one bits in the range, so the first zero bit is the one just past its end.
             boolean isPastEnd = found < 0 && bit == 0 && from < to && !range.hasEnd();
             return Reply.number(isPastEnd ? to : found);
         });

@@ -42,9 +42,11 @@ final class ContextCommands {
         this.levels = new RequestQuorums(dependencies.namespaces(), cluster);
     }
 
+    /// Implements `KV.GET key [R n [WEAK]]`.
     void get(Call call) {
         Request request = call.request();
         Key key = dependencies.arguments().key(call, 1);
+        // 0 selects the read quorum of the namespace.
         int readQuorum = 0;
         boolean isWeak = request.size() == 5 && request.is(4, "WEAK");
         if ((request.size() == 4 || isWeak) && request.is(2, "R")) {
@@ -93,6 +95,7 @@ final class ContextCommands {
             levels.checkWriteQuorum(key, options.writeQuorum, options.isWeak);
         }
         OperationId id = options.id;
+        // A write without a client's id cannot be retried, so this is its only attempt.
         AttemptCount attempt =
                 id == null ? AttemptCount.ONLY : options.isFirst ? AttemptCount.FIRST : AttemptCount.AGAIN;
         var write = new ClientOperation.Put(

@@ -30,6 +30,7 @@ public final class ContextToken {
     static byte[] encode(Key key, CausalPast past) {
         BytesWriter out = FORMAT.begin().i64(key.hash());
         past.context().writeTo(out);
+        // The totals say which increments a write supersedes. A key without increments omits this part.
         if (!past.totals().isEmpty()) {
             past.totals().writeTo(out);
         }

@@ -31,6 +31,7 @@ final class CounterCommands {
 
     void decrementBy(Call call) {
         long amount = call.request().number(2);
+        // This value cannot be negated.
         if (amount == Long.MIN_VALUE) {
             throw new CommandError("decrement would overflow");
         }

@@ -43,6 +43,7 @@ public record DataDependencies(
     ///
     /// @param past the events that the write supersedes; null for all writes that were acknowledged before
     public ClientOperation newWrite(Key key, Mutation mutation, @Nullable CausalPast past) {
+        // The write quorum 0 selects the namespace's default.
         return new ClientOperation.Put(key, mutation, past, ids.next(), AttemptCount.ONLY, 0);
     }
 
@@ -75,6 +76,7 @@ public record DataDependencies(
     /// first of [#visibleSiblings]. The key must not hold a collection.
     public @Nullable Value visibleValue(Key key, StoredObject object) {
         List<Sibling> siblings = object.siblings();
+        // Fast path for the common case: one value without an expiry or counter increments.
         if (siblings.size() == 1 && isPlain(siblings.getFirst())) {
             return siblings.getFirst().value();
         }
@@ -113,6 +115,7 @@ public record DataDependencies(
 
     /// Returns whether the key holds a set, a hash or a sorted set.
     boolean isCollection(Key key, StoredObject object) {
+        // Only a key that has an element can be a collection. This check is cheaper than `typeOf`.
         for (Sibling sibling : object.siblings()) {
             Element element = sibling.element();
             if (element != null && !element.isRemoval()) {

@@ -108,6 +108,7 @@ final class ExpiryCommands {
                     long expiry = dependencies.expiryOf(key, object);
                     return expiry == Expiry.NEVER || expiry == Lifetime.PLAIN ? Replies.ZERO : ONE;
                 }));
+        // Operations on one key run in the order of their submission, so the write starts after the read.
         call.submit(newExpiryWrite(key, Lifetime.ENDLESS), steps::written);
     }
 
@@ -116,6 +117,7 @@ final class ExpiryCommands {
         Request request = call.request();
         Key key = arguments.key(call, 1);
         boolean persists = request.size() == 3 && request.is(2, "PERSIST");
+        // KEPT leaves the expiry time unchanged, and ENDLESS removes it.
         long expiry = request.size() == 2 ? Lifetime.KEPT : persists ? Lifetime.ENDLESS : parseExpiry(request);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             ReadThenWrite steps = new ReadThenWrite(call);
@@ -178,6 +180,7 @@ final class ExpiryCommands {
             }
             long expiry = dependencies.expiryOf(key, object);
             call.answer(
+                    // `expiryOf` returns PLAIN for a key that does not exist.
                     expiry == Lifetime.PLAIN
                             ? NO_KEY
                             : expiry == Expiry.NEVER

@@ -75,6 +75,7 @@ public record ExpiryOptions(ClusterView cluster) {
     long parse(Request request, int index, Unit unit) {
         long number = request.number(index);
         long from = unit.isRelative ? countedFrom() : 0;
+        // Rejects values for which the sum below would overflow, or reach Long.MAX_VALUE.
         if (number > (Long.MAX_VALUE - 1 - from) / unit.millis || number < -(Long.MAX_VALUE / unit.millis)) {
             throw invalid(request);
         }
@@ -87,6 +88,7 @@ public record ExpiryOptions(ClusterView cluster) {
         if (request.number(index) <= 0) {
             throw invalid(request);
         }
+        // The result must not be mistaken for PLAIN, which means "no expiry".
         return Math.max(Lifetime.PLAIN + 1, parse(request, index, unit));
     }
 

@@ -22,6 +22,7 @@ final class Footprint {
 
     /// Returns the total size of all rows of this key, before compression.
     static long bytesOf(Key key, StoredObject object) {
+        // A key has an object row and an index row, and one row in the dot index for each sibling.
         long rows = 2L * (PREFIX_BYTES + key.length())
                 + object.encoded().length
                 + IndexRow.of(object, ANY_PROVENANCE).encode().length;

@@ -51,6 +51,7 @@ final class HyperLogLogCommands {
     /// not have to be read.
     private void merge(Call call) {
         if (call.request().size() == 2) {
+            // Without source keys, PFMERGE only creates the target key if it is missing.
             mergeIntoKey(call, HyperLogLog.EMPTY, _ -> Replies.OK);
         } else {
             readAll(call, 2, all -> mergeIntoKey(call, HyperLogLog.union(all), _ -> Replies.OK));

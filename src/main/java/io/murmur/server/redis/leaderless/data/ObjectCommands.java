@@ -46,6 +46,7 @@ final class ObjectCommands {
             throw Arguments.syntaxError();
         }
         if (hasSamples) {
+            // The number is only validated. The size is exact, so no sampling is needed.
             request.number(4, 0, Integer.MAX_VALUE);
         }
         Key key = dependencies.arguments().key(call, KEY_AT);

@@ -78,6 +78,7 @@ public final class ReadCommands {
     void mget(Call call) {
         readAll(
                 call,
+                // As in Redis, MGET returns nil instead of an error for a key of another type.
                 (key, object) -> dependencies.isCollection(key, object)
                         ? Replies.NULL
                         : bulk(dependencies.visibleValue(key, object)),
@@ -106,6 +107,7 @@ public final class ReadCommands {
     private void readAll(Call call, ObjectToReply toReply, Function<List<Reply>, Reply> combine) {
         ReadCollector collector =
                 new ReadCollector(call, toReply, call.request().size() - 1, combine);
+        // Validates all keys before the first read is submitted.
         Key[] keys = new Key[collector.pending];
         for (int i = 0; i < keys.length; i++) {
             keys[i] = dependencies.arguments().key(call, i + 1);

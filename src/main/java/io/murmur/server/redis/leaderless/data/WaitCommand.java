@@ -44,6 +44,7 @@ final class WaitCommand {
     }
 
     private void waitAof(Call call) {
+        // `numlocal` is only validated.
         var _ = call.request().number(1, 0, 1);
         begin(call, 2, holding -> {
             // With `durability = os`, replicas do not report when a write has reached their disks.
@@ -64,6 +65,7 @@ final class WaitCommand {
             throw new CommandError(given < 0 ? "timeout is negative" : "timeout is out of range");
         }
         int timeout = (int) given;
+        // As in Redis, a timeout of 0 means to wait forever.
         int waitMillis = timeout == 0 ? Integer.MAX_VALUE : timeout;
         int all = cluster.current().snapshot().replicas().getFirst().size();
         List<Integer> partitions = call.session().writes().unconfirmed(replicas);

@@ -98,6 +98,7 @@ final class WriteCommands {
         private @Nullable Reply error;
 
         SetOptions(Request request) {
+            // The options follow `SET key value`.
             int at = 3;
             while (at < request.size()) {
                 ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, at);
@@ -122,6 +123,7 @@ final class WriteCommands {
     /// not atomic.
     void mset(Call call) {
         Request request = call.request();
+        // The command name is followed by pairs, so a valid request has an odd size.
         if (request.size() % 2 == 0) {
             throw new CommandError("wrong number of arguments for 'mset' command");
         }

@@ -50,6 +50,7 @@ sealed interface MemberRange {
 
         @Override
         public boolean includes(ScoredMember candidate) {
+            // Here the bound is compared with the member, so the signs are the reverse of those in a score range.
             int fromLow = low.compareTo(candidate.member());
             int fromHigh = high.compareTo(candidate.member());
             return (low.isOpen ? fromLow < 0 : fromLow <= 0) && (high.isOpen ? fromHigh > 0 : fromHigh >= 0);

@@ -82,6 +82,7 @@ record RangeQuery(@Nullable MemberRange range, long start, long stop, Options op
         List<ScoredMember> found = new ArrayList<>();
         long passed = 0;
         for (ScoredMember each : directed) {
+            // As in Redis, a negative count means no limit, and a negative offset selects nothing.
             boolean isFull = options.count >= 0 && found.size() >= options.count;
             if (options.offset >= 0 && !isFull && wanted.includes(each) && passed++ >= options.offset) {
                 found.add(each);

@@ -74,6 +74,7 @@ public final class SortedSetCommands {
             call.answer(dependencies.withNamespace(OPTION_UNSUPPORTED, call.request(), 1));
             return;
         }
+        // `ZADD key` is followed by pairs of a score and a member.
         if (request.size() % 2 != 0) {
             throw Arguments.syntaxError();
         }
@@ -95,6 +96,7 @@ public final class SortedSetCommands {
             return;
         }
         Value member = Arguments.value(call.request(), 3);
+        // The outcome carries the new score as the bits of a double.
         sortedSets.add(call, member, (long) amount, bits -> new Reply.Real(Double.longBitsToDouble(bits)));
     }
 
