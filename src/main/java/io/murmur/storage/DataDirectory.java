@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// The open data directory of a node. It owns the directory lock, the [Identity] file, the RocksDB [Database], and
 /// the [Committer] that writes to the database.
 ///
+/// The committer numbers its writes consecutively. This *chain number* is stored with each write, so that a database
+/// that was rolled back can be detected.
+///
 /// Thread-safe. Close it after all of its users have stopped.
 public final class DataDirectory implements AutoCloseable, DirectoryLevel {
 
@@ -161,6 +164,8 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         Identity next =
                 new Identity(lost, random.nextLong(), Identity.UNCLEAN, identity.chainFloor(), identity.level());
         reason.keep(next.incarnation());
+        // The identity changes last, so that a crash cannot leave an empty directory that has the lost node's id but
+        // is not marked as incomplete.
         file(DataDirectoryOpener.INCOMPLETE).write(next.encode());
         Files.deleteIfExists(folder.resolve(BOOTSTRAP));
         DurableFile.syncDirectory(folder);
@@ -227,8 +232,9 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     /// Records the chain number of the newest synced write in the identity file. A database that ends before this
     /// write is then refused as rolled back. Blocks for two syncs.
     ///
-    /// Must be called after an extended counter lease is durable, and before a counter above the old limit is used.
-    /// This prevents an older database, which does not know the lease, from issuing those counters again.
+    /// A counter lease reserves the counters up to a limit for this node's events. This method must be called after
+    /// an extended lease is durable, and before a counter above the old limit is used. This prevents an older
+    /// database, which does not know the lease, from issuing those counters again.
     public synchronized void raiseChainFloor() throws IOException {
         Identity raised = identity.withFloor(committer.syncedChain());
         if (!raised.equals(identity)) {
@@ -309,6 +315,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
             readers.shutdown();
             boolean synced = syncAll();
             database.close();
+            // After a failed write the identity stays marked as unclean.
             if (synced) {
                 identity = identity.stoppedAt(committer.chain());
                 identityFile.write(identity.encode());

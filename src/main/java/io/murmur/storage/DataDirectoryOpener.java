@@ -25,7 +25,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Opens a data directory for [DataDirectory#open]. Checks the lock, the identity file, the write-ahead log, the
-/// database and the chain number, in this order. If a check fails, the result is a message that says what to do.
+/// database and the chain number (the number of the last write), in this order. If a check fails, the result is a
+/// message that says what to do.
 ///
 /// When the operator accepts a data loss, this class takes three steps, and makes each durable before the next:
 ///
@@ -127,6 +128,7 @@ final class DataDirectoryOpener {
                             "the data directory " + directory + " has a database but no identity file" + RESTORE)
                     : openBlank(lock);
         }
+        // The first start died after it wrote the identity file. Finish its last step.
         if (!hasDatabase() && Files.exists(newDatabaseDirectory)) {
             moveIntoPlace();
         }
@@ -186,6 +188,7 @@ final class DataDirectoryOpener {
         identityFile.write(identity.encode());
         moveIntoPlace();
         Database database = Database.open(databaseDirectory, settings);
+        // A blank directory is reported as clean and fresh, without an accepted loss.
         return opened(
                 new DataDirectoryParts(directory, lock, identityFile, identity, database, 0, false), true, true, false);
     }
@@ -218,6 +221,7 @@ final class DataDirectoryOpener {
             return unknown;
         }
         long chain = found.chain();
+        // The identity file has a lower bound for the chain number and, after a clean stop, its exact value.
         boolean rolledBack = chain < identity.chainFloor() || (identity.isClean() && chain != identity.cleanChain());
         if (rolledBack && !acceptLoss) {
             database.close();
@@ -304,6 +308,8 @@ final class DataDirectoryOpener {
         }
     }
 
+    /// Returns a refusal if the format of the database is unknown, and null otherwise. If the format row is missing
+    /// and the loss is accepted, writes that row.
     private Opening.@Nullable Refused checkFormat(Found found, boolean acceptLoss) throws IOException {
         if (found.format() == NO_FORMAT && acceptLoss) {
             WriteOperations format = new WriteOperations(32);

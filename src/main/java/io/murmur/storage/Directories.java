@@ -44,6 +44,8 @@ public final class Directories {
     /// Deletes the content of `directory`.
     static void empty(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
+            // The walk lists `directory` itself first, and parents before their children. Skip it, and delete the
+            // children first.
             for (Path file : files.skip(1).toList().reversed()) {
                 Files.delete(file);
             }

@@ -62,6 +62,7 @@ final class DiskSpace implements AutoCloseable {
         }
     }
 
+    /// Returns the free bytes, or -1 if the file system cannot be queried. The disk then counts as full.
     private long usableBytes() {
         try {
             return store.getUsableSpace();
@@ -78,6 +79,7 @@ final class DiskSpace implements AutoCloseable {
                 : usable > reserveBytes / 4 ? FreeSpace.RESERVE : FreeSpace.NONE;
     }
 
+    /// Returns whether more than the reserve was free at the last periodic check.
     boolean hasRoom() {
         return isAboveReserve;
     }

@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 ///
 /// @param incarnation 64 random bits, which are replaced whenever data may have been lost
 /// @param cleanChain the chain number (the number of the last write) at a clean stop, or [#UNCLEAN]
-/// @param chainFloor the lowest chain number that the database may have. It is raised durably whenever a counter
-///     lease is extended
-/// @param level the feature level, see [DirectoryLevel]
+/// @param chainFloor the lowest chain number that the database may have. It is raised durably whenever the node
+///     reserves more counters for its events
+/// @param level the highest feature level whose data the directory may hold
 public record Identity(NodeId node, long incarnation, long cleanChain, long chainFloor, int level) {
 
     /// The value of `cleanChain` while the node runs, and after it did not stop cleanly.
@@ -44,6 +44,7 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
         return new Identity(node, incarnation, chain, Math.max(chain, chainFloor), level);
     }
 
+    /// Returns a copy whose chain floor is at least `chain`.
     Identity withFloor(long chain) {
         return new Identity(node, incarnation, cleanChain, Math.max(chain, chainFloor), level);
     }
@@ -54,6 +55,7 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
 
     byte[] encode() {
         BytesWriter out = new BytesWriter(64).raw(MAGIC);
+        // Keep the old format as long as the level allows it, so that the older release can still open the directory.
         if (level == LEVEL_OF_FORMAT_1) {
             out.u16(1);
         } else {

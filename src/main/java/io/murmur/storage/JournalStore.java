@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// The journals of a data directory. Thread-safe.
+/// Stores the event journals of Pekko's persistent actors in a data directory. Thread-safe.
 ///
-/// The highest sequence number of a persistence id is normally that of its last event. Deleting events also stores the
-/// number in a row of its own, in the same write, so that it survives. Reads wait for all writes queued before them.
+/// The highest sequence number of a persistence id is normally that of its last event. Deleting events also stores
+/// the number in a row of its own, in the same write, so that it survives. Reads wait for all writes queued before
+/// them.
 public final class JournalStore {
 
     /// The kind of a record that was encoded by Pekko's serialization.
@@ -39,6 +40,7 @@ public final class JournalStore {
     public final class Append {
         private final String persistenceId;
         private final WriteOperations operations = new WriteOperations(1024);
+        /// The positions in `operations` at which the committer fills in chain numbers.
         private final ChainOffsets places = new ChainOffsets();
         private final RowWriter rows = new RowWriter(operations);
         private final List<StorableEvent> events = new ArrayList<>(1);
@@ -119,6 +121,7 @@ public final class JournalStore {
     }
 
     private void replayNow(String persistenceId, Range range, Consumer<Recovered> replay) throws StorageFailure {
+        // The bound is exclusive, so cap it to avoid an overflow.
         byte[] end = Keys.afterEvent(persistenceId, Math.min(range.to(), Long.MAX_VALUE - 1));
         long count = 0;
         try (Rows rows = dataDirectory.database().rows(Family.JOURNAL)) {
@@ -147,6 +150,7 @@ public final class JournalStore {
         byte[] first = Keys.event(persistenceId, 0);
         try (Rows rows = dataDirectory.database().rows(Family.JOURNAL)) {
             rows.seekForPrev(Keys.event(persistenceId, Long.MAX_VALUE));
+            // If this journal has no events, the cursor is on a row that belongs to something else.
             boolean found = rows.isValid() && Arrays.compareUnsigned(rows.key(), first) >= 0;
             rows.check();
             return found ? Math.max(deleted, Keys.sequenceOf(rows.key())) : deleted;

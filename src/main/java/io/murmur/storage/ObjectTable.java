@@ -100,6 +100,7 @@ public final class ObjectTable {
             throws StorageFailure {
         NavigableMap<Long, Key> live = new TreeMap<>();
         byte[] last = Keys.dot(partition, new Dot(actor, to));
+        // Appending a zero byte gives the smallest key after the last one, which serves as the exclusive upper bound.
         try (Rows rows = database.rows(Family.DOTS, Arrays.copyOf(last, last.length + 1))) {
             rows.seek(Keys.dot(partition, new Dot(actor, from)));
             for (; live.size() < max && rows.isValid(); rows.next()) {
@@ -125,6 +126,7 @@ public final class ObjectTable {
         return live;
     }
 
+    /// Returns the partition of a row key, which is stored in its first two bytes (big-endian).
     private static int partitionOf(byte[] row) {
         return (row[0] & 0xFF) << 8 | (row[1] & 0xFF);
     }

@@ -112,6 +112,7 @@ public final class OfflineCopy {
         try {
             byte[] stored = new DurableFile(directory.resolve(DataDirectory.IDENTITY)).read();
             if (stored != null) {
+                // Decoded only to see whether it throws.
                 Identity.decode(stored);
             }
             return null;
@@ -122,6 +123,8 @@ public final class OfflineCopy {
         }
     }
 
+    /// Returns whether `directory` is empty, apart from the temporary file that an interrupted write of the
+    /// manifest leaves.
     private static boolean isEmpty(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.allMatch(file -> file.endsWith(MANIFEST + DurableFile.TEMPORARY_SUFFIX));
@@ -151,6 +154,7 @@ public final class OfflineCopy {
             } else if (Manifest.formatOf(stored) == Manifest.INCOMPLETE_FORMAT) {
                 return INTERRUPTED;
             }
+            // A manifest of an unknown format cannot be checked here.
             return Manifest.formatOf(stored) == Manifest.FORMAT
                     ? sizeDifferenceOf(directory, Manifest.decode(stored).files())
                     : null;
@@ -202,6 +206,7 @@ public final class OfflineCopy {
 
     private static Outcome copyFiles(Path from, Path to, List<Path> sources) throws IOException {
         if (!Files.exists(to)) {
+            // The sibling with the empty name is the parent directory.
             Files.createDirectories(to.resolveSibling(""));
             // The copy contains users and passwords, so it gets the permissions of the data directory.
             Files.createDirectory(to, PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(from)));

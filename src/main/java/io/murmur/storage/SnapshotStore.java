@@ -63,6 +63,8 @@ public final class SnapshotStore {
         }
     }
 
+    /// Stores a snapshot durably. Its row consists of the time (8 bytes), the CRC32C of the content (4 bytes), and
+    /// the content.
     public CompletableFuture<Void> save(String persistenceId, Stored snapshot) {
         byte[] content = snapshot.content();
         byte[] row = new BytesWriter(HEADER_BYTES + content.length)
@@ -113,12 +115,15 @@ public final class SnapshotStore {
             }
             rows.check();
         }
+        // There is no usable snapshot, so the actor has to replay its journal from the first event.
         requireEvents(persistenceId, 0, damaged);
         return null;
     }
 
     /// Checks that the journal still has the events after sequence number `behind`. The check is needed only if a
     /// damaged snapshot was skipped.
+    ///
+    /// @param damaged the sequence number of the newest skipped snapshot, or [#NONE]
     private void requireEvents(String persistenceId, long behind, long damaged) throws StorageFailure {
         if (damaged == NONE) {
             return;
@@ -167,6 +172,7 @@ public final class SnapshotStore {
                 .thenCompose(_ -> dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true)));
     }
 
+    /// Adds a deletion to `operations` for each snapshot within the bounds.
     private void deleteNow(String persistenceId, Bounds bounds, WriteOperations operations) throws StorageFailure {
         byte[] behind = Keys.snapshot(persistenceId, Long.MAX_VALUE);
         try (Rows rows = dataDirectory.database().rows(Family.SNAPSHOTS)) {

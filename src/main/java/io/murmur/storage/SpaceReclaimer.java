@@ -38,10 +38,12 @@ public final class SpaceReclaimer implements AutoCloseable {
 
     private final DiskSpace space;
     private final List<Store> stores = new CopyOnWriteArrayList<>();
+    /// The stores that are reclaimed even without a shortage, if they have many deletions.
     private final List<Store> eager = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-reclaim").daemon(true).factory());
 
+    /// The number of rounds until the work after a shortage ends, or -1 if it has ended.
     private int roundsLeft = -1;
 
     SpaceReclaimer(DiskSpace space) {
@@ -62,9 +64,12 @@ public final class SpaceReclaimer implements AutoCloseable {
 
     private void run() {
         roundsLeft = space.hasRoom() ? Math.max(-1, roundsLeft - 1) : ROUNDS_AFTER_SHORTAGE;
+        // During a shortage the counter stays at its start value, which is a multiple of the interval. So every round
+        // then covers all stores.
         List<Store> due = roundsLeft % EVERY_AFTER_SHORTAGE == 0 ? stores : eager;
         boolean hasMore = true;
         while (hasMore && !thread.isShutdown()) {
+            // Counting gives every store a step. `anyMatch` would stop at the first store that has work.
             hasMore = due.stream().filter(this::step).count() > 0;
         }
     }

@@ -59,6 +59,7 @@ public final class StateFile<T> {
 
     private synchronized void write() {
         T value = pending.getAndSet(null);
+        // Another thread has already written the newest value.
         if (value == null) {
             return;
         }

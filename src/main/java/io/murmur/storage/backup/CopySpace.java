@@ -24,6 +24,7 @@ public record CopySpace(Path target, FileStore disk, long neededBytes) {
 
     /// Computes the space needed to copy `files` to `target`, which need not exist yet.
     public static CopySpace of(Path target, List<Path> files) throws IOException {
+        // Only an existing path has a file store, so find the nearest ancestor that exists.
         Path existing = target;
         while (!Files.exists(existing)) {
             existing = Objects.requireNonNull(existing.getParent(), "a root exists");

@@ -31,6 +31,7 @@ public final class DatabaseCheck {
     public static Content of(Database database, Predicate<byte[]> isIntactSnapshot) throws StorageFailure {
         database.verify();
         long keys = count(database, Family.OBJECTS, (_, _) -> true);
+        // The counts of these two families are not needed. Reading their rows verifies them.
         count(database, Family.INDEX, (_, _) -> true);
         count(database, Family.DOTS, (_, _) -> true);
         long records = count(database, Family.JOURNAL, DatabaseCheck::isEvent);
@@ -65,6 +66,7 @@ public final class DatabaseCheck {
         if (!Keys.isEvent(key)) {
             return false;
         }
+        // Decoding verifies the checksum of the record.
         JournalRows.read(Keys.persistenceIdOf(key), Keys.sequenceOf(key), row);
         return true;
     }

@@ -62,6 +62,7 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
         return header(bytes).u16();
     }
 
+    /// Checks the magic bytes, and returns a reader that is positioned at the format version.
     private static BytesReader header(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         for (byte expected : MAGIC) {
@@ -80,6 +81,7 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
         NodeId node = new NodeId(in.i64());
         long incarnation = in.i64();
         long chain = in.i64();
+        // Each entry takes at least one byte, so a larger count must be damage.
         int count = in.count(Math.min(FILES_MAX, in.remaining()));
         List<Entry> files = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -27,6 +27,7 @@ public final class ProblemLogLimiter {
     /// @param nanos the current monotonic time
     public synchronized Report note(boolean isPresent, long nanos) {
         long since = nanos - reportedNanos;
+        // A change during the pause is not recorded. A later call reports it if it still holds.
         boolean hasChanged = isPresent != isReportedAsPresent && (!hasReported || since >= PAUSE_NANOS);
         if (!hasChanged && !(isPresent && isReportedAsPresent && since >= REMINDER_NANOS)) {
             return Report.NONE;

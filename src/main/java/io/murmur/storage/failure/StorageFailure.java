@@ -11,7 +11,8 @@ public final class StorageFailure extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    /// The error messages of the operating system that do not indicate damaged data.
+    /// The error messages of the operating system that do not indicate damaged data. The first one omits its
+    /// initial letter, so that it matches both "Permission" and "permission".
     private static final List<String> SYSTEM_ERRORS =
             List.of("ermission denied", "No space left on device", "Read-only file system", "Too many open files");
 

@@ -57,6 +57,7 @@ public final class RocksJournal extends AsyncWriteJournal {
         }
         appends.values().forEach(append -> writes.add(append.submit()));
         boolean allAccepted = rejections.stream().allMatch(Optional::isEmpty);
+        // Pekko accepts an empty result to mean that no write was rejected.
         Iterable<Optional<Exception>> answer = allAccepted ? List.of() : rejections;
         CompletableFuture<Void> all = writes.size() == 1
                 ? writes.getFirst()
@@ -123,6 +124,7 @@ public final class RocksJournal extends AsyncWriteJournal {
                     .get();
             return event.update(record.sequence(), persistenceId, event.deleted(), event.sender(), NO_WRITER);
         }
+        // The event has no manifest, is not deleted, and has no sender.
         return PersistentRepr.apply(
                 storage.decoded(record.kind(), record.content()),
                 record.sequence(),

@@ -54,6 +54,7 @@ public final class RocksSnapshots extends SnapshotStore {
     @Override
     public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
         long millis = metadata.timestamp();
+        // A timestamp of 0 means that Pekko does not know the time, so any time matches.
         var exactly = new Bounds(
                 metadata.sequenceNr(),
                 metadata.sequenceNr(),

@@ -2,8 +2,8 @@ package io.murmur.storage.rocks;
 
 import java.util.Arrays;
 
-/// The byte offsets in encoded write operations at which the [Committer] fills in the chain number. That number is
-/// not known yet when the operations are encoded.
+/// The byte offsets in encoded write operations at which the [Committer] fills in the chain number, which is the
+/// consecutive number of a write. That number is not known yet when the operations are encoded.
 public final class ChainOffsets {
 
     public static final ChainOffsets NONE = new ChainOffsets();

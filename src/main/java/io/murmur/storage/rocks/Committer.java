@@ -39,6 +39,7 @@ public final class Committer implements AutoCloseable {
     /// The reason why requests are rejected: a failure, or that the committer is closed. Null while it runs.
     private final AtomicReference<@Nullable StorageFailure> ended = new AtomicReference<>();
     private final WriteOperations batch = new WriteOperations(1 << 16);
+    /// The request that [#close] queues to stop the thread after all earlier requests.
     private final WriteRequest close = WriteRequest.barrier();
     private final Thread thread;
     private volatile boolean failed;
@@ -113,6 +114,7 @@ public final class Committer implements AutoCloseable {
         }
     }
 
+    /// Waits for one request, and then adds further queued requests until the queue is empty or the batch is full.
     private void take(List<WriteRequest> taken) throws InterruptedException {
         WriteRequest next = queue.take();
         int bytes = 0;
@@ -130,6 +132,7 @@ public final class Committer implements AutoCloseable {
                 refuseWrites(taken);
                 return;
             }
+            // Only tests disable this rule, to show that replying before the sync loses writes.
             if (!rules.safeguards().has(Safeguard.ANSWER_AFTER_SYNC)) {
                 complete(taken);
             }
@@ -142,6 +145,7 @@ public final class Committer implements AutoCloseable {
         complete(taken);
     }
 
+    /// Writes the batch together with the new chain numbers. Returns the failure, or null on success.
     private @Nullable StorageFailure write(int requests, boolean sync) {
         long number = chain + 1;
         batch.put(Family.META, Keys.chain(), chainRow(number, syncedChain));
@@ -177,6 +181,7 @@ public final class Committer implements AutoCloseable {
         return sync;
     }
 
+    /// Fills in the chain number of this batch at the offsets of one request, whose operations begin at `start`.
     private void writeChain(int start, ChainOffsets places) {
         long number = chain + 1;
         for (int i = 0; i < places.size(); i++) {
@@ -185,6 +190,7 @@ public final class Committer implements AutoCloseable {
         }
     }
 
+    /// Encodes the row that every batch stores: its own chain number, and the highest one that is synced.
     public static byte[] chainRow(long chain, long syncedChain) {
         return new BytesWriter(16).i64(chain).i64(syncedChain).toByteArray();
     }
@@ -198,6 +204,7 @@ public final class Committer implements AutoCloseable {
     private static void refuseWrites(List<WriteRequest> taken) {
         StorageFailure full = new StorageFailure("the disk is full: nothing was written");
         for (WriteRequest request : taken) {
+            // A barrier writes nothing, so it succeeds.
             if (request.operations() == null) {
                 request.done().complete(null);
             } else {

@@ -26,6 +26,7 @@ public final class Compactions {
     /// keeps the next step small.
     private static final long UPPER_FILE_BYTES = 4L << 20;
 
+    /// One compaction: its input files, and the level that receives its output.
     private record Step(List<LiveFileMetaData> inputs, int level) {
 
         long bytes() {
@@ -60,11 +61,13 @@ public final class Compactions {
     private static Step stepOf(LiveFileMetaData file, List<LiveFileMetaData> all, int bottom) {
         List<LiveFileMetaData> upper =
                 file.level() == 0 ? all.stream().filter(one -> one.level() == 0).toList() : List.of(file);
+        // The output level is the next lower level that has files.
         int level = all.stream()
                 .mapToInt(LiveFileMetaData::level)
                 .filter(one -> one > file.level())
                 .min()
                 .orElse(bottom);
+        // Include the files of the output level that overlap the key range of the upper files as a whole.
         Stream<LiveFileMetaData> lower = all.stream()
                 .filter(one -> one.level() == level)
                 .filter(one -> upper.stream().anyMatch(above -> !isBefore(one, above))
@@ -72,6 +75,7 @@ public final class Compactions {
         return new Step(Stream.concat(upper.stream(), lower).toList(), level);
     }
 
+    /// Returns whether all keys of the first file sort before all keys of the second.
     private static boolean isBefore(LiveFileMetaData one, LiveFileMetaData other) {
         return Arrays.compareUnsigned(one.largestKey(), other.smallestKey()) < 0;
     }

@@ -64,6 +64,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     /// insert touches about twenty addresses in the memtable, and with small pages nearly all of them miss the TLB.
     private static final long ARENA_BLOCK_BYTES = (2L << 20) - 64;
 
+    /// The native objects to close with the database, in the order of their creation.
     private final List<AutoCloseable> owned = new ArrayList<>();
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private final RocksDB rocks;
@@ -153,6 +154,7 @@ public final class Database implements BatchWriter, AutoCloseable {
             return new ColumnFamilyOptions();
         }
         Properties properties = new Properties();
+        // The 18 bytes are the partition (2) and the writer (16).
         properties.setProperty("memtable_insert_with_hint_prefix_extractor", "rocksdb.FixedPrefix.18");
         return Objects.requireNonNull(
                 ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties), "RocksDB must support the option");
@@ -176,6 +178,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     private static Database open(Path directory, StorageSettings settings, boolean readOnly) throws StorageFailure {
         try {
             LogAudit.requireIntactManifest(directory);
+            // If the temporary directory is unusable, the library is unpacked into the parent of `directory`.
             NativeLibrary.load(directory.toAbsolutePath().resolveSibling(""));
             return new Database(directory, settings, readOnly);
         } catch (IOException | RocksDBException cause) {
@@ -215,6 +218,7 @@ public final class Database implements BatchWriter, AutoCloseable {
         if (cached != null) {
             return cached;
         }
+        // Take the version before the read, so that the cache rejects the row if a write overlaps the read.
         long version = objects.version(key);
         byte[] stored = rocks.get(handle(Family.OBJECTS), checked, key);
         if (stored != null) {
@@ -239,7 +243,8 @@ public final class Database implements BatchWriter, AutoCloseable {
         return new Rows(rocks.newIterator(handle(family), checked), held, List.of());
     }
 
-    /// Like [#rows(Family)], with a choice of caching.
+    /// Returns an iterator over a snapshot of a family, which uses the caches as `reading` says. The caller must
+    /// close it.
     public Rows rows(Family family, Reading reading) throws StorageFailure {
         Lock held = lockOpen();
         return new Rows(rocks.newIterator(handle(family), optionsOf(reading)), held, List.of());

@@ -18,7 +18,8 @@ public final class JournalRows {
 
     private JournalRows() {}
 
-    /// Appends a put of one event and notes where the committer must write the chain number.
+    /// Appends a put of one event, and records where the committer must fill in the chain number (the number of the
+    /// write).
     public static void put(WriteOperations operations, ChainOffsets offsets, Event event) {
         byte[] content = event.content();
         operations.beginPut(
@@ -27,6 +28,7 @@ public final class JournalRows {
         CRC32C checksum = new CRC32C();
         checksum.update(event.kind());
         checksum.update(content, 0, content.length);
+        // The zero is a placeholder for the chain number, which the checksum therefore does not cover.
         operations.out().u8(event.kind()).i64(0).i32((int) checksum.getValue()).raw(content);
     }
 
@@ -83,6 +85,7 @@ public final class JournalRows {
         return new Event(persistenceId, sequence, kind, content);
     }
 
+    /// Encodes the value of the row that stores the highest sequence number of a journal.
     public static byte[] highest(long sequence) {
         return new BytesWriter(8).i64(sequence).toByteArray();
     }

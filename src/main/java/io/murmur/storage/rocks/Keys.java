@@ -43,14 +43,17 @@ public final class Keys {
                 .toByteArray();
     }
 
+    /// Returns the smallest object or index key of a partition whose hash is at least `hash`.
     public static byte[] objectsFrom(int partition, long hash) {
         return new BytesWriter(PREFIX_BYTES).u16(partition).i64(hash).toByteArray();
     }
 
+    /// Returns the user's key in the key of an object or index row.
     public static Key keyOf(byte[] row) {
         return Key.ofOwned(new BytesReader(row).skip(PREFIX_BYTES).raw(row.length - PREFIX_BYTES));
     }
 
+    /// Returns the key of a dot row: partition (2 bytes), writer (16 bytes), counter (8 bytes).
     public static byte[] dot(int partition, Dot dot) {
         BytesWriter out = new BytesWriter(26).u16(partition);
         dot.actor().writeTo(out);
@@ -79,10 +82,13 @@ public final class Keys {
         return journal(persistenceId, EVENT).i64(sequence).toByteArray();
     }
 
+    /// Returns the key of the row that preserves the highest sequence number when events are deleted.
     public static byte[] highest(String persistenceId) {
         return journal(persistenceId, HIGHEST).toByteArray();
     }
 
+    /// Returns the key of a snapshot. It has the same layout as the key of an event, but is used in another column
+    /// family.
     public static byte[] snapshot(String persistenceId, long sequence) {
         return journal(persistenceId, EVENT).i64(sequence).toByteArray();
     }

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// Checks the write-ahead log before RocksDB opens it, to distinguish an incomplete end from lost writes.
 ///
 /// RocksDB recovers the log up to the first damage, and silently drops everything after it. That is correct if the
-/// end was never synced, and a data loss otherwise. Every write stores its chain number (see [Committer]) and the
-/// highest chain number that was synced when it was built. So an intact record after the damage proves which writes
-/// must be recovered.
+/// end was never synced, and a data loss otherwise. Every write stores its chain number (writes are numbered
+/// consecutively) and the highest chain number that was synced when it was built. So an intact record after the
+/// damage proves which writes must be recovered.
 ///
-/// Damage to the very last synced record leaves no such proof in the log. The chain floor in the identity file, or
-/// other nodes, may still reveal it.
+/// Damage to the very last synced record leaves no such proof in the log. The minimum chain number in the identity
+/// file, or other nodes, may still reveal it.
 ///
 /// The audit needs 32 KiB of memory for a log of any length.
 public final class LogAudit {
@@ -89,6 +89,7 @@ public final class LogAudit {
 
     private static boolean isDamaged(Path manifest) throws IOException {
         try (FileChannel channel = FileChannel.open(manifest, StandardOpenOption.READ)) {
+            // The manifest has the format of a log. It has no log number, and no bytes of its records are needed.
             LogReader reader = new LogReader(channel, 0, 0);
             boolean damaged = false;
             while (reader.next()) {
@@ -136,6 +137,7 @@ public final class LogAudit {
     }
 
     private void observe(long chain, long syncedChain) {
+        // A jump in the chain numbers means that writes are missing.
         suspicious |= last != NONE && chain > last + 1;
         last = Math.max(last, chain);
         synced = Math.max(synced, syncedChain);

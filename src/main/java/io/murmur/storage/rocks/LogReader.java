@@ -8,11 +8,12 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /// Reads the intact records of one write-ahead log of RocksDB, for [LogAudit]. Damage is skipped byte by byte until
-/// the next intact fragment. Only the end of each record is kept, because it contains the chain number.
+/// the next intact fragment. Only the end of each record is kept, because it contains the number of the write.
 ///
-/// A log is a sequence of 32 KiB blocks. A record is split into fragments that never cross a block boundary. A
-/// fragment with the number of another log is left over from an earlier use of the file, and marks the end of the
-/// log.
+/// A log is a sequence of 32 KiB blocks. A record is split into fragments that never cross a block boundary. The
+/// header of a fragment has a checksum (4 bytes), a length (2) and a type (1), and in a reused file also the number
+/// of the log (4). A fragment with the number of another log is left over from an earlier use of the file, and marks
+/// the end of the log.
 ///
 /// Source: RocksDB `db/log_format.h`, `db/log_reader.cc`; wiki "Write Ahead Log File Format".
 public final class LogReader {
@@ -37,6 +38,7 @@ public final class LogReader {
     private int position;
     private boolean inRecord;
     private boolean damage;
+    /// Whether any bytes were skipped. This counts as damage only once an intact record follows.
     private boolean pendingDamage;
     private boolean oddType;
 
@@ -108,6 +110,7 @@ public final class LogReader {
             inRecord = false;
             return false;
         }
+        // The types of reused logs (5 to 8) correspond to the legacy types (1 to 4).
         return append(recyclable ? type - TYPE_LAST_LEGACY : type, start, end);
     }
 
@@ -122,6 +125,7 @@ public final class LogReader {
         return Integer.rotateRight(crc, 15) + 0xa282ead8;
     }
 
+    /// Adds a fragment to the current record. Returns whether the record is complete.
     private boolean append(int part, int start, int end) {
         boolean begins = part == FULL || part == FIRST;
         if (begins) {
@@ -129,6 +133,7 @@ public final class LogReader {
         } else if (!inRecord) {
             return false;
         }
+        // Keep only the last bytes of the record: shift the old bytes left to make space for the new ones.
         int added = Math.min(tail.length, end - start);
         int kept = Math.min(tailSize, tail.length - added);
         System.arraycopy(tail, tailSize - kept, tail, 0, kept);

@@ -175,6 +175,7 @@ final class ObjectCache implements AutoCloseable {
     ///
     /// @return the number of entries that are left
     private int compact(int bucket, int used, int wanted) {
+        // Count the new entry first, then keep existing entries from the newest to the oldest while they fit.
         int entries = 1;
         int bytes = wanted;
         for (int slot = used - 1; slot >= 0; slot--) {
@@ -186,6 +187,7 @@ final class ObjectCache implements AutoCloseable {
                 }
             }
         }
+        // Move the remaining entries to the front of the bucket.
         int kept = 0;
         int from = bucket + TABLE_BYTES;
         int to = from;
@@ -203,6 +205,7 @@ final class ObjectCache implements AutoCloseable {
         return kept;
     }
 
+    /// Returns the offset in [#memory] of a slot's entry, which follows the entries of all earlier slots.
     private int entryAt(int bucket, int slot) {
         int at = bucket + TABLE_BYTES;
         for (int before = 0; before < slot; before++) {
@@ -231,10 +234,12 @@ final class ObjectCache implements AutoCloseable {
 
     /// Returns the offset in [#memory] of the bucket for a hash.
     private int bucketOf(long hash) {
+        // Maps the upper half of the hash to a bucket by multiplying and shifting, which avoids a division.
         return (int) (((hash >>> Integer.SIZE) * buckets) >>> Integer.SIZE) * BUCKET_BYTES;
     }
 
     private static char tagOf(long hash) {
+        // The lowest bit is set so that a tag never equals HOLE.
         return (char) (hash | 1);
     }
 

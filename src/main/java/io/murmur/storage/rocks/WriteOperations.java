@@ -54,6 +54,7 @@ public final class WriteOperations {
         tag(DELETE_RANGE, family).bytes(from).bytes(to);
     }
 
+    /// Starts an operation by writing its tag and its column family.
     private BytesWriter tag(int tag, Family family) {
         count++;
         // Operations on the default family have tags of their own and no family id.
@@ -109,6 +110,7 @@ public final class WriteOperations {
                 Invariant.check(tag != DELETE_RANGE, "rows of this family are deleted one by one");
                 rows.add(new Row(Value.ofOwned(in.bytes()), tag == PUT ? in.slice(lengthIn(in)) : null));
             } else {
+                // Skip the key, and then the value or the end of the range. A delete has only a key.
                 in.skip(lengthIn(in));
                 in.skip(tag == DELETE || tag == META_DELETE ? 0 : lengthIn(in));
             }
@@ -122,6 +124,7 @@ public final class WriteOperations {
 
     /// Returns the complete batch in RocksDB's format.
     public byte[] toBatch() {
+        // The header is left blank. RocksDB assigns the sequence number, so only the count is filled in.
         byte[] batch = out.toByteArray(HEADER_BYTES, 0);
         for (int i = 0; i < Integer.BYTES; i++) {
             batch[Long.BYTES + i] = (byte) (count >>> (8 * i));

@@ -28,6 +28,7 @@ final class PagedKeys {
 
     private void build() {
         AtomicLongArray fresh = new AtomicLongArray(BITS / Long.SIZE);
+        // The stored keys are added to the allowance, so that a larger filter is rebuilt less often.
         additionsLeft = ADDED_MAX;
         try (RowCursor keys = new RowCursor(rocks, RowKeys.ALL_PAGED)) {
             for (; keys.hasEntry(); keys.next()) {
@@ -59,6 +60,7 @@ final class PagedKeys {
 
     private static void set(AtomicLongArray bits, long hash) {
         for (int bit : new int[] {firstBitOf(hash), secondBitOf(hash)}) {
+            // Java takes the shift distance modulo 64, so `1L << bit` selects the bit within its word.
             bits.set(bit / Long.SIZE, bits.get(bit / Long.SIZE) | (1L << bit));
         }
     }

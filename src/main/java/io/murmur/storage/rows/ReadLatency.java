@@ -16,6 +16,7 @@ final class ReadLatency {
     /// The moving average. Its initial value makes the disk count as slow.
     private volatile long averageNanos = 2 * LOW_NANOS;
 
+    /// Returns whether an average read costs less than handing it to another thread.
     boolean isLow() {
         return averageNanos < LOW_NANOS;
     }

@@ -57,7 +57,9 @@ import org.rocksdb.WriteOptions;
 /// Stores the rows of all Raft and Paxos groups of a shard in RocksDB. [RowKeys] defines the layout. Thread-safe.
 ///
 /// Rows are written without RocksDB's write-ahead log, because the node's own log keeps their changes until [#flush].
-/// Replacing a row leaves its old expiry entry in place, so each expiry entry is compared with its row before use.
+///
+/// A row with a time to live also has an *expiry entry* in an index that is sorted by time. Replacing a row leaves
+/// its old expiry entry in place, so each expiry entry is compared with its row before use.
 public final class RocksRows implements StoredRows {
 
     private static final int FILTER_BITS = 10;
@@ -72,7 +74,7 @@ public final class RocksRows implements StoredRows {
     private static final int MANY_EXPIRED = 50;
     /// The number of deleted rows below which skipping them costs no noticeable time.
     private static final long DELETIONS_MIN = 10_000;
-    /// Rows are flushed and compacted early when one in this number has been deleted.
+    /// Rows are flushed and compacted early when the deletions reach the number of rows divided by this value.
     private static final int DELETED_PART = 4;
     /// The share of a write buffer that its Bloom filter takes.
     private static final double BUFFER_FILTER = 0.02;
@@ -196,6 +198,8 @@ public final class RocksRows implements StoredRows {
         List<Map.Entry<Key, @Nullable Row>> entries = new ArrayList<>(rows.size());
         long[] order = new long[rows.size()];
         for (Map.Entry<Key, @Nullable Row> row : rows.entrySet()) {
+            // The upper half holds the top 31 bits of the hash, so the number is never negative. The lower half holds
+            // the index.
             order[entries.size()] = (row.getKey().hash() >>> (Integer.SIZE + 1) << Integer.SIZE) | entries.size();
             entries.add(row);
         }
@@ -266,6 +270,7 @@ public final class RocksRows implements StoredRows {
             for (; rows.hasEntry(); rows.next()) {
                 bytes += rows.valueLength(none);
                 if (keys + 1 == limit || (keys > 0 && bytes > bytesMax)) {
+                    // Hashes are uniform, so divide the count by the fraction of the hash range that was covered.
                     return Math.round(keys / ((RowKeys.orderIn(rows.storageKey()) >>> 1) * 0x1p-63));
                 }
                 keys++;
@@ -482,6 +487,7 @@ public final class RocksRows implements StoredRows {
             if (wanted.isPage()) {
                 return after(group, wanted);
             }
+            // The row is read only to bring it into the block cache.
             var _ = key == null ? null : find(group, key);
             return List.of();
         });
@@ -513,6 +519,7 @@ public final class RocksRows implements StoredRows {
             return bytes == null ? null : rowOf(bytes);
         } catch (RocksDBException failed) {
             Status status = failed.getStatus();
+            // A cache-only read reports "incomplete" when it would have to read the disk.
             if (status != null && status.getCode() == Status.Code.Incomplete) {
                 throw new RowOnDisk(WantedRows.of(key));
             }
@@ -639,6 +646,7 @@ public final class RocksRows implements StoredRows {
                     case GONE -> gone.delete(times.storageKey());
                     case CHANGING -> {}
                 }
+                // The next search starts at the first entry that this search did not delete.
                 if (meaning != ExpiryStatus.GONE && next.equals(ExpiryMark.NEVER)) {
                     next = new ExpiryMark(millis, Value.ofOwned(key.bytes()));
                 }

@@ -17,21 +17,27 @@ final class RowKeys {
     static final int FIRST_RECORD = 3;
     static final int PREFIX_BYTES = 5;
 
+    /// The base of the kinds of Redis databases other than 0: database `n` has the kind `DATABASE + n`.
     private static final int DATABASE = 16;
+    /// The group number of the entries that belong to the shard as a whole.
     private static final int SHARD_GROUP = -1;
     private static final int PAGED = 4;
 
+    /// The key of the number of the last log record that was synced before the latest write of rows.
     static final byte[] KNOWN_RECORD = prefix(SHARD_GROUP, 0);
+    /// The key of the number of the node's latest start.
     static final byte[] STARTS = prefix(SHARD_GROUP, 1);
     /// The key under which format 1 stores the incarnation. Releases that know only format 1 refuse rows that lack
     /// this key.
     static final byte[] INCARNATION_OF_FORMAT_1 = prefix(SHARD_GROUP, 2);
 
+    /// The key of the number of records in earlier logs that were replaced because of damage.
     static final byte[] EARLIER_RECORDS = prefix(SHARD_GROUP, 3);
     /// The key of the bit set of databases that have ever had a row. Format 1 lacks this key.
     static final byte[] DATABASES = prefix(SHARD_GROUP, 5);
 
     static final byte[] INCARNATION = prefix(SHARD_GROUP, 6);
+    /// The prefix of all [#paged] keys.
     static final byte[] ALL_PAGED = prefix(SHARD_GROUP, PAGED);
 
     private RowKeys() {}
@@ -71,6 +77,7 @@ final class RowKeys {
         return new BytesWriter(0).raw(ALL_PAGED).i32(group).toByteArray();
     }
 
+    /// Returns the key of the entry which records that the value of `key` is split into pages.
     static byte[] paged(int group, Key key) {
         return new BytesWriter(0)
                 .raw(pagedOf(group))

@@ -61,6 +61,7 @@ final class RowMigration {
         try (RocksIterator entries = rocks.newIterator()) {
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                 byte[] storageKey = entries.key();
+                // Moving a row writes its key twice: in the new row, and in the deletion of the old one.
                 bytes += RowKeys.isRow(storageKey) && isMisplaced(storageKey)
                         ? 2L * storageKey.length + entries.value().length
                         : 0;
@@ -70,6 +71,7 @@ final class RowMigration {
         return bytes;
     }
 
+    /// Returns whether a row is stored outside the key range of its database.
     private static boolean isMisplaced(byte[] storageKey) {
         return RowKeys.kindIn(storageKey)
                 != RowKeys.kindOf(RowKeys.keyIn(storageKey).database());
@@ -104,6 +106,7 @@ final class RowMigration {
                     // An iterator pins the files that it started with, which would keep compactions from freeing
                     // space.
                     entries.refresh();
+                    // Continue after the current key. Appending a zero byte gives the smallest greater key.
                     entries.seek(Arrays.copyOf(storageKey, storageKey.length + 1));
                 } else {
                     entries.next();

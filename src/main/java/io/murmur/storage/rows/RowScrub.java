@@ -64,6 +64,7 @@ public final class RowScrub {
             long pause = current == null ? 0 : read(current);
             if (current == null && remainingTables.isEmpty()) {
                 finishedNanos = System.nanoTime();
+                // The pass is complete. Wait for the rest of its interval before the next one.
                 return Math.max(pause, millisLeft);
             }
             millisLeft -= pause;
@@ -95,12 +96,14 @@ public final class RowScrub {
         return opened;
     }
 
+    /// Reads one page of the file, and returns the pause before the next page in milliseconds.
     private long read(SstFileReaderIterator file) throws RocksDBException {
         ByteBuffer none = ByteBuffer.allocateDirect(0);
         long count = 0;
         long length = 0;
         for (; file.isValid() && length < settings.pageBytes(); file.next()) {
             count++;
+            // With an empty buffer, these calls return the lengths without copying.
             length += file.key(none) + file.value(none);
         }
         rows.add(count);
@@ -109,6 +112,7 @@ public final class RowScrub {
         if (!file.isValid()) {
             closeFile();
         }
+        // Stay below the byte rate, and spread the pass evenly over its interval.
         return Math.max(
                 length * MILLIS_PER_SECOND / settings.bytesPerSecond(),
                 settings.everyMillis() * count / Math.max(1, entries));
