@@ -38,8 +38,8 @@ public final class Log implements AutoCloseable {
 
     /// Receives the results of syncs.
     ///
-    /// The methods currently run inside [Log#sync], on the calling thread. Callers must not rely on this, because a
-    /// log may sync on its own thread.
+    /// [Log#sync] reports its result before it returns, on the calling thread. This is part of the contract: the
+    /// shard relies on it.
     public interface Listener {
 
         /// Reports that all records up to `number` are on disk.
@@ -60,8 +60,8 @@ public final class Log implements AutoCloseable {
     private final List<Segment> unsynced = new ArrayList<>();
     private final Sector sector = new Sector();
     private final ByteBuffer buffer;
-    /// The number of this opening of the log. It distinguishes the records of this process from unsynced records that
-    /// an earlier process left behind.
+    /// The number of this *opening*: each time the log is opened, it gets a higher number. This distinguishes the
+    /// records of this process from unsynced records that an earlier process left behind.
     private final int opening;
     private Segment current;
     private long last;
@@ -171,6 +171,7 @@ public final class Log implements AutoCloseable {
         supply.refill();
     }
 
+    /// Splits a record into sectors, and writes them at the end of the current segment, one buffer at a time.
     private void write(ByteBuffer record, int count) throws IOException {
         int from = record.position();
         for (int done = 0; done < count; done += BUFFER_SECTORS) {
@@ -195,6 +196,7 @@ public final class Log implements AutoCloseable {
     public void sync() throws IOException {
         failure.check();
         long upTo = last;
+        // Only tests disable this rule, to show that reporting before the sync loses records.
         if (!settings.safeguards().has(Safeguard.ANSWER_AFTER_SYNC)) {
             listener.synced(upTo);
         }
@@ -209,6 +211,7 @@ public final class Log implements AutoCloseable {
     }
 
     private void syncSegments() throws IOException {
+        // Only tests disable this rule. Then only the newest segment is synced.
         boolean all = settings.safeguards().has(Safeguard.SYNC_EVERY_SEGMENT);
         for (int i = all ? 0 : Math.max(0, unsynced.size() - 1); i < unsynced.size(); i++) {
             unsynced.get(i).file().sync();
@@ -223,6 +226,7 @@ public final class Log implements AutoCloseable {
     public void release(long record) {
         Invariant.check(record <= synced + 1, "only synced records can be released");
         boolean isReleased = false;
+        // A segment can be released if its successor begins at or before `record`. The last segment always stays.
         Segment oldest = segments.removeFirst();
         while (!segments.isEmpty() && segments.getFirst().firstRecord() <= record) {
             supply.release(oldest, segments.getFirst());

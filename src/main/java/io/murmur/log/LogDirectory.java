@@ -78,6 +78,7 @@ final class LogDirectory implements LogDisk {
 
         @Override
         public void read(ByteBuffer into, long at) throws IOException {
+            // The file offset that corresponds to index 0 of the buffer.
             long from = at - into.position();
             int read = 0;
             try {
@@ -104,6 +105,7 @@ final class LogDirectory implements LogDisk {
         @Override
         public void sync() throws IOException {
             try {
+                // The data and the file's length must be durable, but not other metadata (fdatasync).
                 channel.force(false);
             } catch (IOException cause) {
                 throw failed("cannot sync", cause);

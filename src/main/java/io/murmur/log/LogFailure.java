@@ -32,6 +32,7 @@ final class LogFailure {
     /// Throws if the log has failed or is closed.
     void check() throws IOException {
         IOException failure = cause.get();
+        // Only tests disable the safeguard.
         if (failure != null && safeguards.has(Safeguard.STOP_AFTER_FAILURE)) {
             throw new IOException("the log accepts no more writes: " + failure.getMessage(), failure);
         }

@@ -10,7 +10,7 @@ final class LogOpener {
 
     /// The initial state of an opened log.
     ///
-    /// @param opening the number of this opening, which is greater than that of every earlier one
+    /// @param opening a number that is greater each time the log is opened
     /// @param last the number of the last record
     /// @param segments the segments that hold records, oldest first. The last one receives the next record
     record Start(SegmentSupply supply, int opening, long last, List<Segment> segments) {}
@@ -51,6 +51,8 @@ final class LogOpener {
         }
     }
 
+    /// Completes the opening after recovery. The listed segments fall into three consecutive ranges: those that
+    /// hold records, spares of the configured size, which are kept, and further spares, which are deleted.
     private Start start(List<Segment> found, List<String> unlisted, Recovery recovery) throws IOException {
         int used = Math.min(found.size(), recovery.current() + 1);
         int fitting = used;
@@ -87,6 +89,7 @@ final class LogOpener {
         return new Start(supply, opening, recovery.last(), segments);
     }
 
+    /// Creates the first segment of a new log, on the calling thread.
     private Segment firstOf(SegmentSupply supply) throws IOException {
         supply.work();
         failure.check();

@@ -43,10 +43,13 @@ final class Recovery {
     private final Log.Reader reader;
     private final List<Segment> segments;
     private final SectorReader sectors;
+    /// The replayed records that may not be on disk yet, oldest first.
     private final Deque<Mark> unconfirmed = new ArrayDeque<>();
     /// The record that [#find] read last.
     private byte[] record = new byte[0];
     private int length;
+    /// The opening that wrote the last replayed record. Each time the log is opened, it gets a higher opening
+    /// number.
     private int opening;
     /// The sector at which [#find] found damage.
     private int damaged;
@@ -113,6 +116,7 @@ final class Recovery {
             segments.get(current).begin(last + 1);
             return next;
         }
+        // The record is not in the next segment either, so report the result of the first attempt.
         damaged = damagedHere;
         return here;
     }
@@ -127,6 +131,8 @@ final class Recovery {
         }
         int at = sectors.load(segment, from);
         int writtenIn = Sector.opening(sectors.buffer(), at);
+        // A record from an earlier opening than its predecessor is an unsynced leftover, which an earlier recovery
+        // dropped.
         boolean isLost = writtenIn < opening && safeguards.has(Safeguard.SKIP_LOST_RECORDS);
         // The next segment may also begin with a later record than the one being searched for.
         if (isLost || Sector.number(sectors.buffer(), at) != last + 1) {
@@ -142,6 +148,8 @@ final class Recovery {
             if (part == Kind.UNWRITTEN) {
                 return part;
             }
+            // Keep reading after damage. If a later sector is unwritten, the record was never synced and the damage
+            // is harmless.
             if (part == Kind.DAMAGED && found == Kind.WRITTEN) {
                 damaged = from + i;
                 found = part;
@@ -181,6 +189,8 @@ final class Recovery {
         reader.record(last, ByteBuffer.wrap(record, 0, length).asReadOnlyBuffer());
     }
 
+    /// Throws if a sector after the end, or the caller, knows of a synced record beyond the last one that was
+    /// found.
     private void refuseTooEarlyEnd(long known) throws IOException {
         for (int index = current; index < segments.size(); index++) {
             Segment segment = segments.get(index);
@@ -208,6 +218,7 @@ final class Recovery {
         return new DamagedLog(disk.pathOf(name), (long) sector * Sector.BYTES, problem);
     }
 
+    /// Rewrites and syncs the unconfirmed records.
     private void writeAgain() throws IOException {
         if (unconfirmed.isEmpty()) {
             return;

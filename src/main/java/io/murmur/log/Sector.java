@@ -10,9 +10,9 @@ import java.util.zip.CRC32C;
 /// continues with:
 ///
 /// - the length of the record,
-/// - the sector's place in the log (see [#placeOf]),
+/// - the sector's *place*, which combines the number of its segment and its index in that segment,
 /// - the number of the record,
-/// - the opening of the log that wrote the sector,
+/// - the *opening* that wrote the sector, a number that is greater each time the log is opened,
 /// - the number of records up to this one that were not yet known to be synced.
 final class Sector {
 
@@ -87,6 +87,7 @@ final class Sector {
     private int checksumOf(ByteBuffer bytes, int at) {
         int position = bytes.position();
         int limit = bytes.limit();
+        // The checksum reads between position and limit, so both are changed here and restored afterwards.
         checksum.reset();
         checksum.update(bytes.limit(at + BYTES).position(at + Integer.BYTES));
         bytes.limit(limit).position(position);

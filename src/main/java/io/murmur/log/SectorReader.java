@@ -50,6 +50,7 @@ final class SectorReader {
         return buffer;
     }
 
+    /// Classifies a sector by its checksum and by the place (segment and index) that its header names.
     Kind kindOf(Segment wanted, int number) throws IOException {
         int at = load(wanted, number);
         if (!sector.hasValidChecksum(buffer, at)) {
@@ -60,6 +61,8 @@ final class SectorReader {
         if (place == here) {
             return Kind.WRITTEN;
         }
+        // A reused file keeps sectors with the same index and a lower segment number. Any other place is a
+        // misdirected write.
         return place < here && place % Sector.PLACES == number ? Kind.UNWRITTEN : Kind.DAMAGED;
     }
 }

@@ -106,6 +106,7 @@ final class Segment {
         return new Segment(number, file, header.getInt(SECTORS_AT));
     }
 
+    /// Returns what is wrong with a header, or an empty string if it is valid.
     private static String headerProblem(ByteBuffer header, long number, long log) {
         if (header.hasRemaining() || !new Sector().hasValidChecksum(header, 0) || header.getLong(MAGIC_AT) != MAGIC) {
             return "the file is not a log segment, or its first 512 bytes are damaged";

@@ -69,6 +69,7 @@ final class SegmentList {
             throw new DamagedLog(
                     disk.pathOf(NAME), even == null ? 0 : SLOT_BYTES, "a part of the segment list is missing");
         }
+        // The new list has no segments. It is written twice, once into each slot.
         Content blank = new Content(log, 1, 1, 0);
         SegmentList fresh = new SegmentList(file, blank, 0);
         fresh.write(blank);
@@ -114,6 +115,7 @@ final class SegmentList {
         buffer.putLong(FIRST_AT, next.first()).putLong(FIRST_RECORD_AT, next.firstRecord());
         buffer.putLong(LAST_AT, next.last());
         sector.seal(buffer, 0);
+        // The parity of the version selects the slot, so that writes alternate between the two.
         file.write(buffer, version % 2 * SLOT_BYTES);
         file.sync();
     }

@@ -78,10 +78,12 @@ final class SegmentSupply {
         settings.background().execute(this::work);
     }
 
+    /// Removes released segments from the list, and creates the missing spare segments. Blocks.
     synchronized void work() {
         try {
             if (!closed) {
                 collect();
+                // Only tests disable this rule, to show that a file must leave the list before it is reused.
                 boolean listFirst = settings.safeguards().has(Safeguard.LIST_SEGMENTS_FIRST);
                 if (listFirst) {
                     dropReleased();
@@ -132,6 +134,7 @@ final class SegmentSupply {
         long number = list.content().last() + 1;
         String name = Segment.nameOf(number);
         Segment old = free.poll();
+        // The file has the size of an earlier configuration. Delete it; the caller then tries again.
         if (old != null && old.sectors() != settings.sectors()) {
             delete(old);
             return true;
