@@ -34,12 +34,14 @@ public final class CertificateAuthority {
     private static final int ID_BYTES = 20;
     private static final int SERIAL_BYTES = 16;
 
+    // DER tags.
     private static final int INTEGER = 0x02;
     private static final int BYTES = 0x04;
     private static final int KEY_ID = 0x80;
     private static final int DNS_NAME = 0x82;
     private static final int IP_ADDRESS = 0x87;
     private static final int EXTENSIONS = 0xA3;
+    // Fixed parts of certificates, already encoded in DER.
     private static final byte[] VERSION_3 = Der.constant("a003020102");
     private static final byte[] ECDSA_WITH_SHA256 = Der.constant("300a06082a8648ce3d040302");
     private static final byte[] IS_AUTHORITY = Der.constant("300f0603551d130101ff040530030101ff");
@@ -106,6 +108,7 @@ public final class CertificateAuthority {
     ///
     /// @param lifetime how long the new certificate is valid from now on
     public X509Certificate renew(X509Certificate earlier, Duration lifetime) {
+        // The object identifier of the subject alternative names.
         byte[] names = earlier.getExtensionValue("2.5.29.17");
         return signed(
                 earlier.getSubjectX500Principal().getEncoded(),
@@ -169,6 +172,7 @@ public final class CertificateAuthority {
     /// Returns the key identifier in an authority's certificate. The stored value is preferred, because other
     /// programs compute it differently.
     private static byte[] idIn(X509Certificate authority) {
+        // The object identifier of the subject key identifier. Its value is wrapped in two octet strings.
         byte[] extension = authority.getExtensionValue("2.5.29.14");
         try {
             return extension == null
@@ -190,6 +194,7 @@ public final class CertificateAuthority {
         }
     }
 
+    /// Encodes the part of a certificate that is signed (`TBSCertificate`), with a random serial number.
     private static byte[] content(byte[] issuer, byte[] validity, byte[] subject, PublicKey key, byte[] extensions) {
         byte[] serial = new byte[SERIAL_BYTES];
         new SecureRandom().nextBytes(serial);

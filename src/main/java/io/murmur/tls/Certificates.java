@@ -146,6 +146,7 @@ public final class Certificates {
                 && !found.contains(Flaw.Reason.EARLY)) {
             return List.of();
         }
+        // A dropped intermediate certificate is a new problem, even if the old chain was untrusted too.
         if (lacksIntermediate(changed.own(), loaded.own())) {
             known.remove(Flaw.Reason.AUTHORITY);
         }
@@ -184,6 +185,7 @@ public final class Certificates {
             errors.add("new certificates are not used, the previous ones stay in use: "
                     + String.join("; ", refused.stream().map(Flaw::message).toList()));
         }
+        // The flaws of the rejected files come first in the list, and were reported together above.
         all.stream().skip(refused.size()).map(Flaw::message).forEach(errors::add);
         return new CertificateState(
                 secondsLeft(now), !refused.isEmpty(), reasonsOf(all), errors, expiring(now, now.plus(warningPeriod)));

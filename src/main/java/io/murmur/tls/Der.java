@@ -32,6 +32,7 @@ final class Der {
         }
         ByteArrayOutputStream element = new ByteArrayOutputStream();
         element.write(tag);
+        // A length up to 127 takes one byte. A larger one is preceded by a byte that says how many bytes it takes.
         if (content.length > BYTE) {
             element.write(TWO_BYTES_OF_LENGTH);
             element.write(content.length >> Byte.SIZE);
@@ -49,6 +50,7 @@ final class Der {
 
     /// Encodes whole bytes as a `BIT STRING`.
     static byte[] bits(byte[] bytes) {
+        // The leading zero byte is the number of unused bits.
         return of(BITS, new byte[1], bytes);
     }
 

@@ -35,7 +35,9 @@ final class DerElement {
         int at = 0;
         while (at < bytes.length) {
             int content = at + 2;
+            // A missing length byte is treated as 0xFF, which the next check rejects.
             int length = at + 1 < bytes.length ? bytes[at + 1] & BYTE : BYTE;
+            // In the long form, the low bits say how many of the following bytes hold the length.
             if (length >= LONG_LENGTH) {
                 int lengthBytes = length - LONG_LENGTH;
                 content += lengthBytes;

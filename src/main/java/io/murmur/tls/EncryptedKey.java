@@ -20,6 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// Decrypts private keys that are protected by a password.
 final class EncryptedKey {
 
+    // Algorithms are named by their object identifiers, in hexadecimal DER.
     private static final String PBES2 = "2a864886f70d01050d";
     private static final String PBKDF2 = "2a864886f70d01050c";
     /// The default hash function of PBKDF2.
@@ -89,6 +90,8 @@ final class EncryptedKey {
         if (!derivation.getFirst().hex().equals(PBKDF2) || cipher == null) {
             throw new UnknownEncryption();
         }
+        // The parameters of PBKDF2 are the salt, the iteration count, an optional key length, and an optional hash
+        // function.
         List<DerElement> parameters = derivation.getLast().parts();
         DerElement last = parameters.getLast();
         String hash = HASHES.get(

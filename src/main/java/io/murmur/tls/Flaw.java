@@ -9,7 +9,9 @@ public record Flaw(Reason reason, Effect effect, String message) {
     public enum Reason {
         /// A file is missing or damaged, or the key belongs to another certificate.
         FILES,
+        /// The validity period of the certificate has ended.
         EXPIRED,
+        /// The validity period of the certificate has not begun.
         EARLY,
         /// The certificate does not name the node's host.
         HOST,

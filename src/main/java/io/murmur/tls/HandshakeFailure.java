@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// Describes why a TLS handshake with a client failed.
 public final class HandshakeFailure {
 
+    /// Matches the names of exception classes that Java puts into its messages.
     private static final Pattern CLASS_NAMES = Pattern.compile("(?:[a-z0-9]+\\.)+[A-Za-z]+Exception: ");
 
     private static final String NO_TLS = "it does not speak TLS, and murmur.tls.clients is required";

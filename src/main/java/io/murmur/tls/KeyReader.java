@@ -158,6 +158,7 @@ final class KeyReader {
     /// which are taken from the public key.
     private static byte[] asPkcs8(PublicKey publicKey, byte[] encoded) throws IOException {
         List<DerElement> parts = DerElement.read(encoded).getFirst().parts();
+        // In PKCS#8, the second element is a sequence that names the algorithm.
         if (parts.size() > 1 && parts.get(1).tag() == DerElement.SEQUENCE) {
             return encoded;
         }
@@ -169,6 +170,8 @@ final class KeyReader {
         return Der.sequence(VERSION_0, algorithm, Der.of(DerElement.BYTES, encoded));
     }
 
+    /// Returns whether two keys form a pair. Compares the modulus for RSA, and otherwise signs and verifies an
+    /// empty message.
     private static boolean fits(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
         if (key instanceof RSAKey own && publicKey instanceof RSAKey other) {
             return own.getModulus().equals(other.getModulus());
@@ -181,6 +184,8 @@ final class KeyReader {
         return signature.verify(proof);
     }
 
+    /// Returns the certificate `own`, followed by its issuer, the issuer of that one, and so on, as far as `all`
+    /// has them.
     private static List<X509Certificate> chain(X509Certificate own, List<X509Certificate> all) {
         List<X509Certificate> chain = new ArrayList<>();
         List<X509Certificate> others = new ArrayList<>(all);

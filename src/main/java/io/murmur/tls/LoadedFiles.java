@@ -86,6 +86,7 @@ record LoadedFiles(
 
     private static X509ExtendedTrustManager trustIn(List<X509Certificate> authorities)
             throws GeneralSecurityException, IOException {
+        // A null store makes the factory use the authorities of the Java runtime.
         KeyStore trusted = null;
         if (!authorities.isEmpty()) {
             trusted = emptyStore();

@@ -105,6 +105,8 @@ public final class OptionalTlsEngine extends SSLEngine {
         }
     }
 
+    /// Chooses between TLS and a plain connection. TLS begins with the bytes 0x16 0x03. The state stays undecided
+    /// while too few bytes have arrived.
     private void decide(ByteBuffer source) {
         int first = source.position();
         if (source.hasRemaining() && source.get(first) != HANDSHAKE_RECORD) {
@@ -125,6 +127,7 @@ public final class OptionalTlsEngine extends SSLEngine {
         for (int i = offset; i < offset + length; i++) {
             moved += move(source, targets[i]);
         }
+        // The source has bytes, so if none was copied, the targets are full.
         return result(moved == 0 ? Status.BUFFER_OVERFLOW : Status.OK, moved, moved);
     }
 

@@ -61,6 +61,7 @@ record PemFile(Path path, String text) {
             throw new IOException(path + " is a directory; name a file in it");
         }
         try (InputStream in = Files.newInputStream(path)) {
+            // Read one byte more than the limit, to detect a file that is too long.
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
                 throw new IOException(path + " is longer than 1 MiB, so it is not a certificate or key file");

@@ -42,6 +42,7 @@ public record NodeCertificateCheck(
         return flaws;
     }
 
+    /// Returns the effect of a flaw: connections fail only if TLS is required and there are other nodes.
     private Flaw.Effect effect() {
         return nodes == TlsMode.REQUIRED && !isAlone ? Flaw.Effect.REFUSED : Flaw.Effect.DOUBTFUL;
     }
@@ -62,6 +63,7 @@ public record NodeCertificateCheck(
         } catch (CertificateException notNow) {
             return null;
         }
+        // Remember which of the two checks is running, so that a failure can be explained.
         String purpose = FOR_SERVERS;
         try {
             authorities.checkServerTrusted(chain, ANY_EXCHANGE);
@@ -79,6 +81,7 @@ public record NodeCertificateCheck(
         try {
             boolean[] usage = certificate.getKeyUsage();
             List<String> purposes = certificate.getExtendedKeyUsage();
+            // Bit 0 of the key usage is digitalSignature. A missing extension allows everything.
             return (usage == null || usage[0])
                     && (purposes == null || purposes.contains(purpose) || purposes.contains(ANY_PURPOSE));
         } catch (CertificateParsingException unreadable) {

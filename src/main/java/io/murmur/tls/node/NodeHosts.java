@@ -77,6 +77,8 @@ public final class NodeHosts {
         }
     }
 
+    /// Returns whether `names` has the host itself or, for a DNS name, a wildcard that covers it, such as
+    /// `*.example.com` for `a.example.com`.
     private static boolean isNamed(String host, List<String> names) {
         int dot = host.indexOf('.');
         return names.contains(host)

@@ -64,7 +64,7 @@ public final class NodeTls {
         return OptionalTlsEngine.encrypted(serverEngine(), cause -> failed(connection, cause));
     }
 
-    /// Like [#accepting], but also accepts a plain connection unless TLS is required.
+    /// Creates an engine for an incoming connection, which may be plain unless TLS is required.
     public SSLEngine acceptingEither(String connection) {
         return isRequired ? accepting(connection) : OptionalTlsEngine.server(serverEngine());
     }

@@ -64,6 +64,8 @@ final class NodeTrust extends X509ExtendedTrustManager {
                     + foreign.getMessage() + ")";
         }
         String rejectionReason = hosts.rejectionReason(certificate, dialedHost);
+        // The certificate of this incoming connection is valid but names no known host, so the peer may be a new
+        // node.
         if (rejectionReason != null && dialedHost == null && isRequired) {
             hosts.noteRefused(certificate);
         }

@@ -31,6 +31,7 @@ final class RefusalLog {
 
     private final Map<Reason, LongAdder> counts =
             Arrays.stream(Reason.values()).collect(Collectors.toMap(reason -> reason, _ -> new LongAdder()));
+    /// The monotonic time at which each message was last logged.
     private final SequencedMap<String, Long> logged = new LinkedHashMap<>();
 
     /// Counts a rejection, and logs it unless the same message was logged recently.
