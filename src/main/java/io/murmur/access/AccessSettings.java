@@ -20,6 +20,7 @@ public record AccessSettings(List<ConfiguredUser> users, boolean mayBeOpen) {
         return users.stream()
                 .filter(each -> each.name().equals(user))
                 .flatMap(each -> each.words().stream())
+                // In ACL syntax, `>secret` adds a password.
                 .filter(word -> word.startsWith(">"))
                 .findFirst()
                 .map(word -> word.substring(1))
@@ -28,6 +29,7 @@ public record AccessSettings(List<ConfiguredUser> users, boolean mayBeOpen) {
 
     /// Returns whether these users alone would let clients do everything without a password.
     public boolean isOpen() {
+        // The result is also true if the default user is not configured, because that user is then unrestricted.
         return users.stream().allMatch(user -> !user.name().equals(User.DEFAULT) || user.isOpen());
     }
 }

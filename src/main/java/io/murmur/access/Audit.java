@@ -40,6 +40,8 @@ public final class Audit {
     private static final int ADDRESSES_MAX = 1_000;
     private static final int CHARACTERS_MAX = 128;
 
+    /// The rate limit state of one host: the current second, its logged lines, and the denials that are not yet
+    /// reported.
     private static final class Window {
         private long second;
         private int lines;
@@ -96,6 +98,7 @@ public final class Audit {
     /// Applies the rate limit. Returns -1 if this denial must not be logged. Otherwise returns the number of
     /// denials that were suppressed since the host's last line.
     private synchronized long suppressed(String host) {
+        // Forget the host that was seen first, to bound the memory.
         if (windows.size() >= ADDRESSES_MAX && !windows.containsKey(host)) {
             windows.remove(windows.keySet().iterator().next());
         }

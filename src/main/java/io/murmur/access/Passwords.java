@@ -35,6 +35,7 @@ final class Passwords {
     private final SecretKeySpec processKey = new SecretKeySpec(randomBytes(32), HMAC);
     /// The salt that is used for users that do not exist, so that rejecting them takes as long as a real check.
     private final String dummyPrefix = newPrefix();
+    /// The cache: for each salted hash, the HMAC of the password that has matched it.
     private final Map<String, byte[]> recognised = new ConcurrentHashMap<>();
 
     private byte[] randomBytes(int count) {
@@ -66,6 +67,7 @@ final class Passwords {
     /// @param existing the salted hashes that the user already has
     String withHash(String word, List<String> existing) {
         String rest = word.isEmpty() ? "" : word.substring(1);
+        // `>` adds and `<` removes a password. `#` adds and `!` removes a hash.
         return switch (word.isEmpty() ? ' ' : word.charAt(0)) {
             case '>' -> "#" + salted(sha256(rest.getBytes(StandardCharsets.UTF_8)), existing);
             case '<' -> "!" + existingOf(sha256(rest.getBytes(StandardCharsets.UTF_8)), existing);
@@ -128,6 +130,8 @@ final class Passwords {
         String found = null;
         for (String each : salted) {
             String prefix = prefixOf(each);
+            // Hash again only if the salt or the rounds differ. The loop never ends early, so its time does not
+            // reveal which hash matched.
             computed = computed.startsWith(prefix) ? computed : hash(sha256, prefix);
             if (MessageDigest.isEqual(
                     computed.getBytes(StandardCharsets.US_ASCII), each.getBytes(StandardCharsets.US_ASCII))) {

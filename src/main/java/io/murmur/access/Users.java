@@ -47,6 +47,8 @@ public final class Users {
     private static final long IDLE_SECONDS = 10;
     private static final User OPEN_DEFAULT = User.of(User.DEFAULT, "on nopass ~* &* +@all");
 
+    /// An immutable view of the users: the shared table, and the effective users, which include the configured
+    /// ones.
     private record State(UserTable table, SortedMap<String, User> byName) {}
 
     private final CommandTable commands = readCommands();
@@ -110,6 +112,7 @@ public final class Users {
     }
 
     private State stateOf(UserTable table) {
+        // Later entries override earlier ones: the built-in default, then shared users, then configured users.
         SortedMap<String, User> byName = new TreeMap<>();
         byName.put(User.DEFAULT, OPEN_DEFAULT);
         table.records().forEach((name, change) -> {
@@ -165,6 +168,7 @@ public final class Users {
         }
         return runOnWorker(() -> {
             User now = find(name);
+            // An unknown or disabled user is hashed too, so that the time does not reveal which users exist.
             List<String> hashes = now != null && now.isOn() ? now.passwords() : List.of();
             // Check the cache again: another client may have sent the same password while this task was queued.
             return passwords.recognises(hashes, sha256) || passwords.find(hashes, sha256) != null ? now : null;
@@ -246,6 +250,7 @@ public final class Users {
     ///
     /// @return whether `other` had a newer change
     public boolean learn(UserTable other) {
+        // The list of listeners also serves as the lock for replacing the state.
         synchronized (watchers) {
             UserTable merged = table().merge(other);
             if (merged.equals(table())) {

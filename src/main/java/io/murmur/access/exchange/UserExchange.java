@@ -54,6 +54,8 @@ public final class UserExchange implements Machine<UserInput, Void> {
         awaited.retainAll(others);
         switch (input) {
             case UserInput.Ticked(var users) -> {
+                // During startup, repeat the request to the members that have not replied. Afterwards, compare with
+                // one random member.
                 if (!awaited.isEmpty()) {
                     compare(awaited, users, out);
                 } else if (!others.isEmpty()) {
@@ -67,6 +69,7 @@ public final class UserExchange implements Machine<UserInput, Void> {
             }
             case UserInput.Changed(var users) -> {
                 correlation++;
+                // True: the message has the whole table, so a receiver sends back the changes that this node lacks.
                 others.forEach(member -> out.send(member, new UserMessage.Tell(correlation, true, users)));
             }
             case UserInput.Received(var from, UserMessage.Compare compare, var users) ->
@@ -93,6 +96,7 @@ public final class UserExchange implements Machine<UserInput, Void> {
             out.publish(new UserNotice.Learnt(merged));
         }
         if (received.isAll() && !merged.equals(received.users())) {
+            // False: this reply has only the missing changes, so the exchange ends with it.
             out.send(from, new UserMessage.Tell(received.correlation(), false, merged.missingFrom(received.users())));
         }
         if (awaited.remove(from)) {

@@ -12,7 +12,7 @@ record CommandRule(boolean allows, String name) {
 
     static final String ALL = "@all";
 
-    /// Parses the rule `+text` or `-text`.
+    /// Parses the rule `+text` or `-text`. For example, the text `config|get` gives the name `CONFIG GET`.
     static CommandRule of(boolean allows, String text) {
         return new CommandRule(
                 allows,

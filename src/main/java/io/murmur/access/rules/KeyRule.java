@@ -13,6 +13,7 @@ record KeyRule(String pattern, boolean mayRead, boolean mayWrite, GlobPattern gl
         return new KeyRule(pattern, mayRead, mayWrite, new GlobPattern(pattern.getBytes(StandardCharsets.UTF_8)));
     }
 
+    /// Returns whether this rule allows reading and writing every key.
     boolean isAll() {
         return mayRead && mayWrite && pattern.equals(User.ANY);
     }

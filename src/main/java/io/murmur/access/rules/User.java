@@ -124,6 +124,8 @@ public record User(
     }
 
     private @Nullable Refusal channelRefusal(CommandFacts command, Request request) {
+        // The number of arguments that name channels. Other commands, such as UNSUBSCRIBE, need no channel
+        // permission.
         int named = switch (command.name()) {
             case "PUBLISH", "SPUBLISH" -> 1;
             case "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE" -> request.size() - 1;
@@ -174,6 +176,7 @@ public record User(
 
     /// Returns whether the user may read and write all keys.
     public boolean mayUseAllKeys() {
+        // A rule that allows everything replaces all other key rules, so it is always the first.
         return !keys.isEmpty() && keys.getFirst().isAll();
     }
 

@@ -93,6 +93,7 @@ public final class UserEditor {
         addCommand("reset", false, CommandRule.ALL);
     }
 
+    /// Removes all passwords, and sets whether the user needs one.
     private void needPassword(boolean isNeeded) {
         needsNoPassword = !isNeeded;
         passwords.clear();
@@ -111,6 +112,7 @@ public final class UserEditor {
         }
     }
 
+    /// Adds a rule of the form `%R~pattern`, `%W~pattern` or `%RW~pattern`.
     private void addKeysFor(String word) {
         int tilde = word.indexOf('~');
         String uses = tilde < 0 ? "" : word.substring(1, tilde).toUpperCase(Locale.ROOT);
@@ -122,6 +124,7 @@ public final class UserEditor {
         }
     }
 
+    /// Adds a key pattern. If the user already has this pattern, the permissions of both rules are combined.
     private void addKeys(String word, String pattern, boolean mayRead, boolean mayWrite) {
         KeyRule added = KeyRule.of(pattern, mayRead, mayWrite);
         for (KeyRule earlier : keys) {
