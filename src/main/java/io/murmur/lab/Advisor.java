@@ -83,6 +83,7 @@ final class Advisor {
         List<LabResult.OfProtocol> unblocked =
                 all.stream().filter(one -> !hasBlocked(one.protocol())).toList();
         List<LabResult.OfProtocol> usable = unblocked.isEmpty() ? all : unblocked;
+        // The list is sorted by latency. Among the protocols that tie with the fastest, take the preferred one.
         return usable.stream()
                 .filter(one ->
                         one.meanMillis() <= TIE_FACTOR * usable.getFirst().meanMillis() + TIE_MILLIS)

@@ -40,6 +40,7 @@ public final class Amounts {
         Matcher matcher = AMOUNT.matcher(text.strip().toLowerCase(Locale.ROOT));
         return matcher.matches()
                 ? Double.parseDouble(matcher.group(1).replace(',', '.'))
+                        // An unknown unit gives NaN, which fails every range check of the callers.
                         * units.getOrDefault(matcher.group(2), Double.NaN)
                 : Double.NaN;
     }

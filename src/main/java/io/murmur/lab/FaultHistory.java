@@ -28,8 +28,8 @@ record FaultHistory(
         List<Recorded> retries,
         List<Recorded> lastReads) {
 
-    /// A command counts as having waited if it took this much longer than four round trips, which the slowest
-    /// protocol needs.
+    /// A command counts as having waited if its latency exceeds four round trips by this margin. The slowest
+    /// protocol needs four round trips.
     private static final double WAITED_MILLIS = 250;
 
     private static final int ROUND_TRIPS_MAX = 4;
@@ -50,6 +50,7 @@ record FaultHistory(
                 check(convergedSeconds != null));
     }
 
+    /// Returns the character for a command in the timeline: `.` served, `w` waited, `r` refused or `u` unknown.
     private char markOf(Recorded command) {
         return switch (command.outcome()) {
             case ACKNOWLEDGED ->
@@ -85,6 +86,8 @@ record FaultHistory(
                 all.stream().map(one -> String.valueOf(markOf(one))).collect(Collectors.joining()));
     }
 
+    /// Returns the keys that had acknowledged writes during the fault both on the cut-off node and on the other
+    /// nodes.
     private List<String> conflictingKeys() {
         Map<Boolean, Set<String>> bySide = steady.stream()
                 .flatMap(List::stream)
@@ -131,6 +134,8 @@ record FaultHistory(
                 all.size(), linearizable, stale, lost, refusedButRead, violations.isEmpty(), verdict);
     }
 
+    /// Returns whether every key of an interrupted write was eventually read or written. The attempts on a key stop
+    /// at the first success, so each key counts at most once.
     private boolean isEachKeyUsable() {
         return retries.stream().filter(Recorded::isAcknowledged).count()
                 == retries.stream().map(Recorded::item).distinct().count();

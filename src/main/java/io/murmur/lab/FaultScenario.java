@@ -26,8 +26,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one fault scenario of the lab. It cuts off or kills the leader of the `raft` namespace while clients at all
-/// locations use all protocols. That node also coordinates the transactions of its own clients.
+/// Runs one fault scenario of the lab. It cuts off or kills one node, the *victim*, while clients at all locations
+/// use all protocols. The victim is the leader of the `raft` namespace, and also coordinates the transactions of its
+/// own clients.
 ///
 /// When the fault ends, the clients switch to other keys. The keys that were used during the fault must then converge
 /// without further reads or writes.
@@ -159,6 +160,7 @@ final class FaultScenario {
     }
 
     private long restart(int victim) throws IOException, InterruptedException {
+        // Before the restart, ask a surviving node which transactions are waiting for the victim.
         List<NodeStatus.BlockedTransactions> waiting = testbed.inspector()
                 .status((victim + 1) % testbed.network().size(), false)
                 .blockedTransactions();
@@ -227,6 +229,7 @@ final class FaultScenario {
                 hasDiffered = true;
                 Pause.millis(POLL_MILLIS);
             }
+            // A key that was equal at the first look does not extend the time, except that the first key sets it.
             nanos = hasDiffered || nanos == 0 ? System.nanoTime() - fromNanos : nanos;
         }
         return OptionalLong.of(nanos);

@@ -27,6 +27,7 @@ final class Figures {
 
     /// Formats a value with one decimal if it is below 10, and otherwise without decimals.
     static String brief(double value) {
+        // Values from 9.95 would round to "10.0".
         return String.format(Locale.ROOT, value < 9.95 ? "%.1f" : "%,.0f", value);
     }
 

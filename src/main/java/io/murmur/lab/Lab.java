@@ -31,6 +31,7 @@ public record Lab(
     }
 
     public int steps() {
+        // One step for starting the nodes, then the measurements, then the faults.
         return 1 + Measurements.steps(protocols.size()) + FAULTS.size() * FaultScenario.STEPS;
     }
 
@@ -107,6 +108,7 @@ public record Lab(
         return notes;
     }
 
+    /// Returns whether the predicted latency of `raft` depends on the location of its leader.
     private boolean isUneven() {
         return IntStream.range(0, network.size())
                         .mapToDouble(new Prediction(network)::meanThrough)

@@ -16,8 +16,9 @@ public final class LabPage {
 
     private LabPage() {}
 
-    /// Returns the template with its placeholders filled in. Inserted text is not searched for further
-    /// placeholders.
+    /// Returns the template with its placeholders filled in. `{{text:path}}` inserts a file, `{{module:path}}`
+    /// inserts a script as a data URL, and any other placeholder inserts the result as JSON. Inserted text is not
+    /// searched for further placeholders.
     public static String of(LabResult result) {
         return PLACEHOLDER
                 .matcher(text("lab/report.html"))

@@ -133,6 +133,7 @@ public final class LabText {
                         at.waited() + " waited up to " + seconds(at.longestSeconds()),
                         at.refused() + " refused",
                         at.unknown() + " unknown")
+                // Leave out the outcomes that did not occur.
                 .filter(part -> !part.startsWith("0 "))
                 .collect(Collectors.joining(", "));
     }

@@ -20,8 +20,8 @@ final class Latencies {
 
     private static final double TRACED_SHARE = 0.3;
 
-    /// The latency breakdown uses only this fraction of the traced commands: the fifth that is nearest to the
-    /// median. Other commands may have taken a different route.
+    /// The latency breakdown uses only one in this number of the traced commands: those nearest to the median.
+    /// Other commands may have taken a different route.
     private static final int NEAREST_ONE_IN = 5;
 
     /// The minimum share of reads, and also of writes, so that both have enough samples.
@@ -36,8 +36,10 @@ final class Latencies {
     private final Testbed testbed;
     private final Protocol protocol;
     private final List<Recorded> all;
+    /// The leader of each partition that the commands used.
     private final Map<Integer, Integer> leaders = new TreeMap<>();
 
+    /// Runs a light load for `millis`, and looks up the leaders of the keys that it used.
     Latencies(Testbed testbed, Protocol protocol, long millis) throws IOException, InterruptedException {
         this.testbed = testbed;
         this.protocol = protocol;
@@ -133,6 +135,7 @@ final class Latencies {
         List<Recorded> writes =
                 untraced().filter(one -> one.isWrite() && one.isAcknowledged()).toList();
         return PERCENTILES.stream()
+                // Show a percentile only if at least one sample lies above it.
                 .filter(percentile -> writes.size() * (100 - percentile) >= 100)
                 .map(percentile ->
                         new LabResult.Point(percentile, quantile(writes, Recorded::millis, percentile / 100)))

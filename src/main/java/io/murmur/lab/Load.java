@@ -43,6 +43,7 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
     /// leader.
     private List<Item> itemsOf(int location, int connection) {
         int size = testbed.network().size();
+        // Each pair of connection and location gets its own block of consecutive item numbers.
         int first = (connection * size + location) * size;
         return IntStream.range(first, first + size)
                 .mapToObj(number -> testbed.item(protocol, "", number))
@@ -79,6 +80,7 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
         List<AtomicLong> numbers =
                 Stream.generate(AtomicLong::new).limit(testbed.network().size()).toList();
         List<List<Recorded>> all = Parallel.times(count, number -> {
+            // Stagger the connections evenly over one spacing interval.
             Pause.until(start + spacing * number / count);
             int location = locations.get(number % locations.size());
             return runConnection(

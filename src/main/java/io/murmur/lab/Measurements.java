@@ -59,6 +59,8 @@ final class Measurements {
 
     /// Returns the number of progress steps that [#run] reports.
     static int steps(int protocols) {
+        // Each protocol has a step for warm-up, throughput, cost and latency. Freshness and each level of contention
+        // have one for all protocols.
         return 4 * protocols + 1 + CONTENTION_PERCENTS.size();
     }
 
@@ -219,6 +221,7 @@ final class Measurements {
         int pairs = locations * (locations - 1);
         List<Map<Integer, Boolean>> seen = Parallel.times(2 * pairs, number -> {
             int writer = number % locations;
+            // Go through all ordered pairs of different locations, twice.
             int reader = (writer + 1 + number % pairs / locations) % locations;
             return seenAtEachAge(testbed.item(protocol, "fresh", number), writer, reader);
         });

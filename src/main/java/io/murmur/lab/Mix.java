@@ -19,6 +19,7 @@ public record Mix(double readPercent, int valueBytes, double contentionPercent, 
     /// Returns whether the command with this number is a read. Reads are spread evenly, so that even a short run
     /// has the requested share.
     boolean isRead(long number) {
+        // A command is a read if it raises the rounded number of reads that are due so far.
         return Math.round((number + 1) * readPercent / 100) > Math.round(number * readPercent / 100);
     }
 

@@ -49,6 +49,7 @@ public record Network(
         return of(Figures.exact(millis) + " ms", List.of("site A", "site B", "site C"), millis, millis, millis);
     }
 
+    /// Creates a network of three locations A, B and C from the round trips between each pair, in milliseconds.
     private static Network of(String name, List<String> locations, double ab, double bc, double ac) {
         return new Network(
                 name, locations, List.of(List.of(0.0, ab, ac), List.of(ab, 0.0, bc), List.of(ac, bc, 0.0)), 0, 0);
@@ -68,6 +69,7 @@ public record Network(
 
     /// Returns the time until a node has replies from a majority, counting the node itself.
     double toMajority(int node) {
+        // The sorted row starts with the node's own zero, so the middle entry completes a majority.
         return roundTripMillis.get(node).stream().sorted().toList().get(size() / 2);
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 /// location as its node.
 final class Prediction {
 
+    /// The time after which a read also asks the remaining replicas.
     private static final double HEDGE_MILLIS =
             ConfigurationFile.reference().getDuration("murmur.coordinator.hedge-after", TimeUnit.MILLISECONDS);
 

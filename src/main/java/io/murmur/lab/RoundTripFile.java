@@ -74,6 +74,7 @@ public final class RoundTripFile {
         }
     }
 
+    /// Returns UTF-16 if the bytes begin with its byte order mark, and UTF-8 otherwise.
     private static Charset charsetOf(byte[] bytes) {
         int mark = bytes.length < 2
                 ? 0
@@ -105,7 +106,9 @@ public final class RoundTripFile {
     private static List<String> fieldsOf(String line) {
         String separator =
                 Stream.of("\t", ";", ",").filter(line::contains).findFirst().orElse(" ");
+        // If spaces separate the fields, "18 ms" would count as two, so drop the unit.
         String plain = separator.equals(" ") ? line.replaceFirst("(\\d) +ms$", "$1") : line;
+        // Matches only where an even number of quotes follows, which is outside a quoted field.
         String outsideQuotes = "(?=([^\"]*\"[^\"]*\")*[^\"]*$)";
         List<String> fields = new ArrayList<>(Stream.of(
                         plain.split(separator + (separator.isBlank() ? "+" : "") + outsideQuotes, -1))

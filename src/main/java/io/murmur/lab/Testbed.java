@@ -66,6 +66,7 @@ final class Testbed implements AutoCloseable {
         for (DevNode node : nodes) {
             Files.writeString(node.config(), shared + node.settings(nodes, nodes.size()));
         }
+        // The user's MURMUR_ variables would override the settings of the lab.
         Map<String, String> withoutSettings = new TreeMap<>(environment);
         withoutSettings.keySet().removeIf(name -> name.startsWith("MURMUR_"));
         this.cluster = new LocalCluster(nodes, program, withoutSettings, true);
@@ -149,6 +150,7 @@ final class Testbed implements AutoCloseable {
                 : new Item(protocol, List.of(key));
     }
 
+    /// Returns a key whose preferred leader is `node`. `turn` cycles through the partitions of that node.
     private String keyLedBy(int node, int turn, Protocol protocol, String name) {
         List<Integer> partitions = IntStream.range(0, PARTITIONS.count())
                 .filter(partition -> preferredLeaders.get(partition) == node)

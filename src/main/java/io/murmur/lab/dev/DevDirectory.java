@@ -49,6 +49,7 @@ public record DevDirectory(Path root) {
     public void write(
             List<DevNode> nodes, @Nullable Path shared, Map<String, String> environment, boolean hasPlayground)
             throws IOException, BadSettings {
+        // An existing cluster keeps the namespaces that it was formed with.
         DevNamespaces namespaces = size() == 0 ? DevNamespaces.forNewCluster(shared, environment) : namespaces();
         Files.createDirectories(root);
         String include = shared == null

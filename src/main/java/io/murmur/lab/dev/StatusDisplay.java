@@ -56,6 +56,7 @@ public final class StatusDisplay {
         out.flush();
     }
 
+    /// Moves the cursor up to the first status line, and clears the screen from there.
     private void erase() {
         if (!shown.isEmpty()) {
             out.print("\r" + ESCAPE + shown.size() + UP + CLEAR_BELOW);

@@ -107,6 +107,7 @@ public final class Supervisor {
             ObservedNode silent = child == null ? ObservedNode.away() : ObservedNode.starting();
             return seen == null ? silent : seen;
         }
+        // The child has exited. If the node still responds, the user has started it from another terminal.
         return seen == null
                 ? ObservedNode.ended(child.exitCode())
                 : new ObservedNode(seen.state(), seen.isReady(), "started elsewhere; " + seen.detail());
@@ -134,6 +135,7 @@ public final class Supervisor {
             case ExitCode.USAGE -> " (bad configuration)";
             case ExitCode.REFUSED -> " (its data directory was refused)";
             case ExitCode.HALTED -> " (it halted; its log says why)";
+            // 128 plus the number of SIGKILL.
             case 137 -> " (killed)";
             default -> "";
         };

@@ -26,6 +26,7 @@ public final class ChildNode {
 
     private final DevNode node;
     private final Process process;
+    /// The size of the log file when this process started. Earlier lines belong to earlier processes.
     private final long logStart;
 
     private ChildNode(DevNode node, Process process, long logStart) {
@@ -106,6 +107,7 @@ public final class ChildNode {
         return lastLines(node.log(), logStart);
     }
 
+    /// Returns the last non-blank lines of a log file, ignoring the bytes before the offset `start`.
     public static List<String> lastLines(Path log, long start) {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             long from = Math.max(start, file.length() - TAIL_BYTES);

@@ -84,6 +84,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private synchronized void releasePorts(int node) {
+        // The node may have been restarted before the exit callback of its old process runs.
         if (proxy != null && !isAlive(node)) {
             proxy.stopListening(node);
         }

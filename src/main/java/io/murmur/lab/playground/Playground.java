@@ -50,6 +50,7 @@ final class Playground {
         this.keys = new PlaygroundKeys(inspector);
         this.commandLog = new CommandLog(cluster.nodes());
         this.size = cluster.nodes().size();
+        // The initial recording is only a placeholder.
         recovery.finish();
     }
 
@@ -97,6 +98,7 @@ final class Playground {
         List<PlaygroundState.Row> rows = new ArrayList<>();
         for (Item item : items) {
             List<Inspector.@Nullable Replica> cells = new ArrayList<>();
+            // The number of rows so far is the index of the current item.
             byNode.forEach(replicas -> cells.add(replicas.get(rows.size())));
             rows.add(new PlaygroundState.Row(item.protocol(), item.key(), cells));
         }
@@ -212,6 +214,7 @@ final class Playground {
     synchronized int killCoordinator() throws Refusal, IOException, InterruptedException {
         requireHealthy("begin the transactions");
         List<Item> items = List.of(keys.item(Protocol.TWO_PHASE), keys.item(Protocol.THREE_PHASE));
+        // Prefer a node that leads none of the keys, so that the kill removes only the coordinator.
         List<Integer> candidates =
                 new ArrayList<>(IntStream.range(0, size).boxed().toList());
         for (String key : items.stream().flatMap(item -> item.keys().stream()).toList()) {
@@ -227,6 +230,7 @@ final class Playground {
         return coordinator;
     }
 
+    /// Starts recording the recovery from a fault, and ends the previous recording.
     private void record(BiPredicate<Integer, Integer> isAffected) throws IOException, InterruptedException {
         recovery.finish();
         List<Item> items = keys.items();
@@ -236,6 +240,7 @@ final class Playground {
         Thread.startVirtualThread(() -> watch(log, items));
     }
 
+    /// Polls the replicas until they have agreed for [#AFTERMATH_MILLIS], or the maximum time has passed.
     private void watch(RecoveryLog log, List<Item> items) {
         try {
             long endMillis = RECORDING_MILLIS_MAX;

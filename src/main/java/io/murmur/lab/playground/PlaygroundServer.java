@@ -97,6 +97,7 @@ public final class PlaygroundServer implements AutoCloseable {
     private Response responseTo(HttpExchange exchange) {
         Headers headers = exchange.getRequestHeaders();
         String host = Objects.requireNonNullElse(headers.getFirst("Host"), "");
+        // Browsers omit the Origin header in some requests to the same origin.
         String origin = Objects.requireNonNullElse(headers.getFirst("Origin"), "http://" + host);
         if (!LOOPBACK.matcher(host).matches() || !origin.equals("http://" + host)) {
             return Response.message(403, "This server answers only its own page, at " + address());
@@ -135,6 +136,7 @@ public final class PlaygroundServer implements AutoCloseable {
         if (file == null) {
             return Response.message(404, "There is nothing at this path. Each node has an HTTP port of its own.");
         }
+        // The nodes serve the same page without the playground, so the link to it is added here.
         String link = "  <a href=\"#playground\">Playground</a>\n    </nav>";
         return new Response(
                 200, file.mediaType(), path.equals("/") ? file.text().replace("</nav>", link) : file.text());

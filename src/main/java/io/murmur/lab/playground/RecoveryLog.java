@@ -61,6 +61,7 @@ final class RecoveryLog {
         this.isAffected = isAffected;
     }
 
+    /// Records a message that passed the proxy, if it is the first of its phase on an affected link.
     synchronized void note(Transit transit) {
         if (isFinished || !isAffected.test(transit.from(), transit.to())) {
             return;

@@ -76,6 +76,7 @@ public final class Client implements AutoCloseable {
         try {
             open.send(command);
         } catch (IOException lost) {
+            // Part of the command may have arrived, so `receive` reports the outcome as unknown.
             close();
         }
     }
@@ -173,6 +174,8 @@ public final class Client implements AutoCloseable {
         elementsOf(fieldOf(trace, "operations")).stream()
                 .flatMap(operation -> elementsOf(fieldOf(operation, "path")).stream())
                 .map(Client::elementsOf)
+                // A span is a list that starts with its stage, has the kind of delay third, and ends with its
+                // duration.
                 .filter(span -> !span.getFirst().toString().equals(Stage.COMMIT.text()))
                 .forEach(span -> byPart.merge(span.get(2).toString(), millisOf(span.getLast()), Double::sum));
         return new Recorded.Delays(

@@ -20,6 +20,7 @@ public final class CrashDuringWrites {
     public static List<Recorded> run(
             LocalCluster cluster, int node, List<Item> items, Supplier<String> values, long sendMillis)
             throws IOException, InterruptedException {
+        // One connection for each write, and one more for the pings.
         List<Client> clients = Stream.generate(
                         () -> new Client(node, cluster.nodes().get(node), 0))
                 .limit(items.size() + 1L)

@@ -40,8 +40,8 @@ public final class History {
     private final List<Recorded> operations;
     private final Map<String, Recorded> writesByValue = new HashMap<>();
 
-    /// For each item, maps each time at which a write was acknowledged to the latest send time of all writes
-    /// acknowledged by then.
+    /// An index for the staleness check. For each item, the key is the time at which a write was acknowledged. The
+    /// value is the latest send time among the writes that were acknowledged by then.
     private final Map<Item, NavigableMap<Long, Long>> newestSent = new HashMap<>();
 
     public History(Collection<Recorded> operations) {

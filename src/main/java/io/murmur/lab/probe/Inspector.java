@@ -118,6 +118,7 @@ public final class Inspector implements AutoCloseable {
             connection.send(List.of("CLUSTER", "SLOTS"));
             for (Reply range : Client.elementsOf(connection.receive())) {
                 List<Reply> fields = Client.elementsOf(range);
+                // An entry is the first slot, the last slot, and then the primary as host and port.
                 if (fields.getFirst() instanceof Reply.Int(var slot)) {
                     byFirstSlot.put(
                             slot, ports.indexOf(Client.elementsOf(fields.get(2)).get(1)));

@@ -4,8 +4,8 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.machine.Key;
 import java.util.List;
 
-/// The keys that one command writes or reads. A commit protocol has two keys in different Raft groups, and every
-/// other protocol has one key.
+/// The keys that one command of the lab writes or reads. An item has two keys in different Raft groups for two-phase
+/// and three-phase commit, and one key for every other protocol.
 public record Item(Protocol protocol, List<String> keys) {
 
     public Item {

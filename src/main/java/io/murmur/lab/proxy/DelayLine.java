@@ -14,9 +14,11 @@ final class DelayLine {
     /// The maximum size of the queued messages. Beyond it, the sender blocks, as it would on a full TCP window.
     private static final int WAITING_BYTES_MAX = 128 << 20;
 
+    /// The cap on one sample of [#lateNanos], so that a single long pause does not distort the average.
     private static final long LATE_NANOS_MAX = 500_000;
     private static final int SMOOTHING = 16;
 
+    /// The empty message that marks the end of the stream.
     private static final ByteBuffer END = ByteBuffer.allocate(0);
 
     private record Delayed(ByteBuffer message, long dueNanos) {}

@@ -30,6 +30,8 @@ public final class FaultProxy implements AutoCloseable {
 
     private final List<Route> routes;
     private final Senders senders;
+    /// The quality of each direction of each link, as a matrix with the sender as the row and the receiver as the
+    /// column.
     private final AtomicReferenceArray<LinkQuality> qualities;
     private final Map<Integer, List<ServerSocket>> listeners = new TreeMap<>();
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();

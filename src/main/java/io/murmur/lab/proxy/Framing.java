@@ -84,6 +84,7 @@ enum Framing {
         if (manifestAt < 0 || manifestAt > message.length - Integer.BYTES - Short.BYTES) {
             return message.length;
         }
+        // The manifest is a two-byte length and its text. Its offset does not count the length prefix of the message.
         int manifestBytes = Short.toUnsignedInt(view.getShort(Integer.BYTES + manifestAt));
         return Integer.BYTES + manifestAt + Short.BYTES + manifestBytes;
     }

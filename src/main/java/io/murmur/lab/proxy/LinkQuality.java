@@ -29,6 +29,7 @@ public record LinkQuality(double roundTripMillis, double jitterMillis, double lo
     /// retransmission delay.
     long delayNanos(int bytes, RandomGenerator random) {
         double millis = Math.max(0, roundTripMillis + jitterMillis * random.nextDouble(-1, 1)) / 2;
+        // The probability that none of the message's packets is lost.
         double arrives = Math.pow(1 - loss, Math.ceil(bytes / PACKET_BYTES));
         if (random.nextDouble() >= arrives) {
             millis += roundTripMillis + RETRANSMIT_MILLIS;

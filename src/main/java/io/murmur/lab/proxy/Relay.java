@@ -10,10 +10,11 @@ import java.net.Socket;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// Forwards one connection from a node (the caller) to another node (the callee), with one thread for each direction.
+/// Forwards one connection from the node that opened it (the source) to another node (the target), with one thread
+/// for each direction.
 ///
 /// While the link is cut, the relay drops whole messages and keeps the connection open. Both kinds of connection
-/// tolerate that, and no message sent during the cut arrives later. Messages pass without delay while the caller is
+/// tolerate that, and no message sent during the cut arrives later. Messages pass without delay while the source is
 /// unknown, which is only before its first heartbeat.
 final class Relay {
 
@@ -24,7 +25,7 @@ final class Relay {
     private final Socket back = new Socket();
     private volatile int caller = Senders.UNKNOWN;
 
-    /// @param front the connection from the caller
+    /// @param front the connection from the source node
     Relay(FaultProxy proxy, Framing framing, int callee, Socket front) {
         this.proxy = proxy;
         this.framing = framing;
@@ -32,7 +33,7 @@ final class Relay {
         this.front = front;
     }
 
-    /// Connects to the port on which the callee listens, and forwards until either side closes.
+    /// Connects to the port on which the target node listens, and forwards until either side closes.
     void run(int port) {
         try {
             back.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -56,6 +57,7 @@ final class Relay {
                 pass(framing.read(in), isFromCaller, line, random);
             }
         } catch (IOException ended) {
+            // The end of the stream is delayed like a message, so that it does not overtake queued ones.
             line.end(quality(isFromCaller).delayNanos(0, random));
         }
     }
