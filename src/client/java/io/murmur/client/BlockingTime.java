@@ -20,10 +20,12 @@ final class BlockingTime {
                 .toList();
         String name = command.name();
         boolean isStream = name.startsWith("XREAD");
+        // The timeout follows BLOCK in XREAD and XREADGROUP, comes first in BLMPOP and BZMPOP, and is last otherwise.
         int at = isStream ? words.indexOf("BLOCK") + 1 : name.endsWith("MPOP") ? 1 : words.size() - 1;
         if (at >= words.size() || !words.get(at).matches("[0-9]*\\.?[0-9]+(E-?[0-9]+)?")) {
             return 0;
         }
+        // Stream commands and WAIT take milliseconds. All others take seconds.
         double nanos = Double.parseDouble(words.get(at)) * (isStream || name.startsWith("WAIT") ? 1e6 : 1e9);
         return nanos == 0 ? FOREVER_NANOS : Math.min((long) nanos, FOREVER_NANOS);
     }

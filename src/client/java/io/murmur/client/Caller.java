@@ -129,6 +129,7 @@ final class Caller {
                     }
                     completion.accept(outcome);
                 });
+        // A retry reuses the operation id of the call whose outcome was unknown.
         if (earlier != null) {
             call.continuing(earlier);
         }
@@ -147,6 +148,7 @@ final class Caller {
 
     private Call callOf(Request request, long deadlineNanos, Consumer<Outcome> completion) {
         long startNanos = System.nanoTime();
+        // The near cache stores the reply only if this ticket is still valid when the reply arrives.
         Object ticket = cache.before(request);
         return new Call(request, deadlineNanos, outcome -> {
             Connection source = ticket == null ? null : loop.replyingConnection();
@@ -165,6 +167,7 @@ final class Caller {
     /// Waits a random time before the next round of a contended operation. Returns false if the deadline has passed
     /// or the thread was interrupted.
     static boolean pause(int round, long deadlineNanos) {
+        // Exponential backoff with jitter: the upper bound doubles from 1 ms to 128 ms.
         long longest = TimeUnit.MILLISECONDS.toNanos(1L << Math.min(round, 7));
         LockSupport.parkNanos(
                 Math.min(ThreadLocalRandom.current().nextLong(longest), deadlineNanos - System.nanoTime()));

@@ -54,6 +54,7 @@ public final class ClientSettings {
                 from.silence.toNanos(),
                 connectTimeout.toNanos(),
                 from.hedgeAfter.toNanos());
+        // The handshake selects RESP3 and, if there is a password, logs in.
         Command hello = from.password == null
                 ? Command.of("HELLO", 3, "SETNAME", name)
                 : Command.of("HELLO", 3, "AUTH", from.user, from.password, "SETNAME", name);

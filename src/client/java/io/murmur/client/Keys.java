@@ -25,6 +25,7 @@ public final class Keys<T> {
         this.prefix = prefix;
         this.codec = codec;
         this.merge = merge;
+        // Called for its check, so that a missing merge function is reported at once.
         hasSiblings(prefix);
     }
 
@@ -68,10 +69,12 @@ public final class Keys<T> {
     /// @param change receives null if the value does not exist, and returns null to delete the value
     public @Nullable T update(String id, Function<@Nullable T, @Nullable T> change) {
         String key = keyOf(id);
+        // Called for its check: it throws if a merge function is missing.
         hasSiblings(key);
         long deadlineNanos = caller.deadline();
         for (int round = 0; ; round++) {
             Reply read = call("KV.GET", key);
+            // The context identifies the version that was read. The write replaces only that version.
             byte[] context = Objects.requireNonNull(read.get("context").asBytes());
             T next = change.apply(merged(read));
             Request write = Request.of(
@@ -82,6 +85,7 @@ public final class Keys<T> {
             boolean hasChanged = outcome.kind() == Outcome.Kind.NOT_EXECUTED
                     && outcome.reply().errorCode().equals("CONFLICT");
             if (!hasChanged || !caller.pauseBeforeWrite(round, deadlineNanos)) {
+                // Throws unless the write has succeeded.
                 caller.replyOf(write, outcome);
                 return next;
             }

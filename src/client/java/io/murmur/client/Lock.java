@@ -55,6 +55,7 @@ public final class Lock implements AutoCloseable {
         while (true) {
             long sentNanos = System.nanoTime();
             Reply reply = caller.call(command, caller.timeoutNanos());
+            // A null reply means that another holder has the lock.
             if (reply.isNull()) {
                 if (!Caller.pause(2 + round++, deadlineNanos)) {
                     return null;
@@ -73,12 +74,14 @@ public final class Lock implements AutoCloseable {
     private Lock begin(long sentNanos) {
         held.add(this);
         renewed(sentNanos);
+        // The client may have been closed before this lock was registered, and then it has not abandoned the lock.
         if (caller.loop().isClosed()) {
             abandon();
         }
         return this;
     }
 
+    /// Extends the local lease after a successful request, and schedules the next renewal.
     private void renewed(long sentNanos) {
         expiresNanos = sentNanos + lease.toNanos();
         caller.loop().schedule(this::renew, sentNanos + lease.toNanos() / RENEWALS_PER_LEASE - System.nanoTime());
@@ -93,6 +96,7 @@ public final class Lock implements AutoCloseable {
             if (outcome.kind() == Outcome.Kind.ANSWERED && outcome.reply().asLong() == 1) {
                 renewed(sentNanos);
             } else if (!isClosed.get()) {
+                // The lock is lost. Move its expiry into the past, so that `isHeld` returns false.
                 expiresNanos = sentNanos;
                 held.remove(this);
                 caller.runCallback(() -> lost.complete(Reply.NULL));

@@ -13,7 +13,9 @@ interface Meters {
         return MicrometerMeters.create(settings);
     }
 
+    /// Records that a call has ended, and how long it took.
     default void ended(Outcome outcome, long nanos) {}
 
+    /// Records a lookup in the near cache.
     default void lookedUp(boolean isHit) {}
 }

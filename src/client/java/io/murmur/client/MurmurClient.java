@@ -58,6 +58,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
         // Wait a little longer than the connections do, so that the reason for their failure can be reported.
         long deadlineNanos =
                 System.nanoTime() + settings.connectTimeout.plusSeconds(1).toNanos();
+        // Poll, so that a rejected login is reported at once and not only at the deadline.
         while (!loop.firstTopology()
                 .thenApply(topology -> true)
                 .completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS)

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Three rules keep stale replies out:
 ///
-/// - Before a read is sent, it creates an entry for its key if necessary, and remembers the entry's ticket. An
-///   invalidation removes the entry. If the invalidation arrives before the reply, the ticket does not match any
-///   entry, and the reply is not stored.
+/// - Before a read is sent, it creates an entry for its key if necessary, and remembers the entry's *ticket*, an
+///   object that is unique to that entry. An invalidation removes the entry. If the invalidation arrives before the
+///   reply, the ticket does not match any entry, and the reply is not stored.
 /// - A cached reply is used only while the connection that delivered it is known to be alive.
 /// - The client's own writes invalidate their keys before they are sent and again before they return. So the client
 ///   reads its own writes.
@@ -138,6 +138,7 @@ final class NearCache {
                                 : entry);
     }
 
+    /// Returns a copy of the entry with one more reply. If the entry is full, its earlier replies are dropped.
     private static Entry with(Entry entry, List<String> query, Stored stored) {
         Map<List<String>, Stored> replies =
                 new HashMap<>(entry.replies().size() < REPLIES_PER_KEY_MAX ? entry.replies() : Map.of());
@@ -169,6 +170,7 @@ final class NearCache {
 
     private static List<String> queryOf(Command command) {
         List<byte[]> words = command.words();
+        // The key is already the index of the entry, so the name suffices if there are no other arguments.
         if (words.size() == 2) {
             return List.of(command.name());
         }

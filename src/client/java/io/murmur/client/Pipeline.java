@@ -40,8 +40,10 @@ final class Pipeline implements AsyncCommands {
         }
         List<ByteBuffer> keys =
                 command.keys().stream().map(ByteBuffer::wrap).distinct().toList();
+        // Completes when this command ends: with true if its outcome and those of its predecessors are known.
         CompletableFuture<Boolean> known = new CompletableFuture<>();
         BiConsumer<Outcome, Boolean> end = (outcome, isKnown) -> {
+            // After an unknown outcome the future stays in the map, which makes later commands on these keys fail.
             if (isKnown) {
                 forget(keys, known);
             }
@@ -70,6 +72,8 @@ final class Pipeline implements AsyncCommands {
         return result;
     }
 
+    /// Registers a command as the last one on its keys. Returns a future that completes when its predecessors have
+    /// ended, with true if all of their outcomes are known.
     private synchronized CompletableFuture<Boolean> enqueue(List<ByteBuffer> keys, CompletableFuture<Boolean> known) {
         CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
         for (ByteBuffer key : keys) {

@@ -96,6 +96,7 @@ final class SettingsText {
 
     private static String decoded(String text) {
         try {
+            // URLDecoder would turn a plus sign into a space, which would corrupt passwords.
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException malformed) {
             throw new IllegalArgumentException("in a URL, write % as %25");
@@ -134,6 +135,7 @@ final class SettingsText {
 
     static Address addressOf(String text) {
         Matcher address = ADDRESS.matcher(text.strip());
+        // Port 0 stands for a malformed address, which the next check rejects.
         int port = !address.matches()
                 ? 0
                 : address.group("port") == null ? DEFAULT_PORT : Integer.parseInt(address.group("port"));

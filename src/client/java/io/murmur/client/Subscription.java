@@ -28,6 +28,7 @@ public final class Subscription implements AutoCloseable {
         this.onClose = onClose;
     }
 
+    /// Queues a message for the subscriber. If the queue is full, drops the message and reports a gap.
     void deliver(Message message) {
         long bytes = OVERHEAD_BYTES + message.content().weight();
         if (queuedBytes.get() > QUEUED_BYTES_MAX) {
@@ -58,6 +59,7 @@ public final class Subscription implements AutoCloseable {
                 delivery.run();
             }
         };
+        // Chaining each delivery to the previous one keeps their order on a shared thread pool.
         last = last.thenRunAsync(unlessClosed, threads).handle((done, failure) -> {
             if (failure != null && !isClosed) {
                 LOG.log(System.Logger.Level.WARNING, "A subscriber has failed, and gets the next message", failure);

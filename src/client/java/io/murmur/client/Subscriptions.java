@@ -21,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 final class Subscriptions {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /// A channel or a pattern.
     private record Name(String text, boolean isPattern) {
         Command command(String verb) {
             return Command.of(isPattern ? "P" + verb : verb, text);
         }
     }
 
+    /// The state of one subscribed channel or pattern.
     private static final class Topic {
         private final List<Subscription> subscriptions = new ArrayList<>();
         /// The outcome of the first attempt.
@@ -75,6 +77,8 @@ final class Subscriptions {
                 outcome -> answered(name, topic, outcome));
     }
 
+    /// Handles the outcome of a request to subscribe. Only a failed first attempt is final. A failed resubscription
+    /// is retried, and a successful one reports a gap.
     private synchronized void answered(Name name, Topic topic, Outcome outcome) {
         boolean isFirst = topic.first.complete(outcome);
         boolean isSubscribed = outcome.kind() == Outcome.Kind.ANSWERED;
@@ -90,6 +94,7 @@ final class Subscriptions {
 
     private synchronized void remove(Name name, Subscription subscription) {
         Topic topic = topics.get(name);
+        // While a request to subscribe is pending, the handler of its outcome drops an unused topic.
         if (topic != null
                 && topic.subscriptions.remove(subscription)
                 && topic.subscriptions.isEmpty()
@@ -116,6 +121,7 @@ final class Subscriptions {
         }
     }
 
+    /// Resubscribes all topics that were on a closed connection.
     synchronized void closed(Link link) {
         for (Map.Entry<Name, Topic> entry : List.copyOf(topics.entrySet())) {
             if (link.equals(entry.getValue().link)) {

@@ -46,6 +46,7 @@ public final class Transaction {
                 body.accept(transaction);
                 Reply replies = transaction.commit();
                 if (!replies.isNull()) {
+                    // Leave out the reply to the EXISTS that `commit` may have added.
                     return replies.asList().subList(0, transaction.writes.size());
                 }
             } finally {
@@ -72,6 +73,7 @@ public final class Transaction {
                 .toArray());
         Request watching = new Request(List.of(watch), false, connectionId, watchedAt, null, false);
         Outcome outcome = caller.await(watching, deadlineNanos);
+        // A null reply means that the connection with the earlier watches was lost.
         hasLostWatches |= caller.replyOf(watching, outcome).isNull();
         watchedAt = outcome.link();
         watchedKey = command.keys().get(0);
@@ -130,6 +132,7 @@ public final class Transaction {
         if (watchedAt == null) {
             caller.limits().releaseConnection(connectionId);
         } else {
+            // Watches remain on the connection. Close it, so that they cannot abort its next transaction.
             caller.loop().disconnect(watchedAt, () -> caller.limits().releaseConnection(connectionId));
         }
     }

@@ -88,6 +88,7 @@ public final class Connection {
         this.link = link;
         this.listener = listener;
         this.connectNanos = TimeUnit.MILLISECONDS.toNanos(settings.connectMillis());
+        // Only shared connections track keys. Negative ids are those for health checks and subscriptions.
         this.requestsTracking = settings.tracks() && link.connectionId() >= 0 && !link.isExclusive();
         this.handshake = new ArrayList<>(settings.handshake());
         if (requestsTracking) {
@@ -214,6 +215,7 @@ public final class Connection {
             return;
         }
         Pending first = pending.peek();
+        // A node may send an error before any command, for example to reject the connection.
         if (first == null) {
             close(
                     decoded.reply().type() == Reply.Type.ERROR
@@ -222,6 +224,8 @@ public final class Connection {
             return;
         }
         first.replies().add(decoded.reply());
+        // An error in the handshake closes the connection, unless it is the reply to CLIENT TRACKING, which comes
+        // last.
         if (!isOpen
                 && decoded.reply().type() == Reply.Type.ERROR
                 && !(requestsTracking && first.replies().size() == first.count())) {

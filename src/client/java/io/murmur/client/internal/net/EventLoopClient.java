@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventLoopClient {
 
     private static final long BUSY_TICK_MILLIS = 10;
+    /// While no call is in flight, only one in this number of ticks does any work.
     private static final int IDLE_TICKS = 5;
     private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
@@ -162,6 +163,7 @@ public final class EventLoopClient {
             dispatcher.submit(call, nowNanos);
         }
         sockets.flush();
+        // Continue in a scheduled task, so that the event loop serves the sockets first.
         if (!submitted.isEmpty() && !isClosed && isDrainDue.compareAndSet(false, true)) {
             schedule(this::drain, 0);
         }
@@ -253,6 +255,7 @@ public final class EventLoopClient {
         @Override
         public void written(Connection connection) {
             unflushed.add(connection);
+            // One flush task serves all connections that are written to before it runs.
             if (unflushed.size() == 1) {
                 execute(this::flush);
             }

@@ -46,6 +46,7 @@ final class ReplyDecoder {
             require(end >= start + 2);
             in.readerIndex(end + 1);
             Reply reply = element(type, in, start + 1, end - 1);
+            // The buffer was rewound, because the bytes of a string have not all arrived.
             if (in.readerIndex() == start) {
                 return null;
             }
@@ -100,6 +101,8 @@ final class ReplyDecoder {
         return type == '%' ? Reply.map(elements) : Reply.list(elements);
     }
 
+    /// Adds an element to the innermost open aggregate, and closes every aggregate that this completes. Returns the
+    /// reply if the outermost one is complete, and null otherwise.
     private @Nullable Decoded add(Reply element, byte elementType) {
         Reply reply = element;
         byte type = elementType;
@@ -118,6 +121,7 @@ final class ReplyDecoder {
 
     private static long number(ByteBuf in, int from, int to) {
         boolean isNegative = in.getByte(from) == '-';
+        // Accumulate negatively, because Long.MIN_VALUE has no positive counterpart.
         long negated = 0;
         for (int at = isNegative ? from + 1 : from; at < to; at++) {
             int digit = in.getByte(at) - '0';

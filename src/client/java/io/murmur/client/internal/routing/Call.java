@@ -36,9 +36,12 @@ public final class Call {
     boolean isContinued;
 
     int attempts;
+    /// The number of backoff pauses so far, which decides the length of the next one.
     int pauses;
     int unknownReplies;
+    /// The time from the submission of this call to its deadline.
     long timeoutNanos;
+    /// The earliest time of the next attempt.
     long dueNanos;
     boolean isEnded;
 

@@ -60,6 +60,7 @@ public final class Command {
 
     private Command(List<byte[]> words) {
         this.words = words;
+        // A fenced command has the form `KV.FENCE token command...`.
         this.isFenced = words.size() > 2 && upper(words.get(0)).equals("KV.FENCE");
         List<byte[]> inner = isFenced ? words.subList(2, words.size()) : words;
         this.facts = CommandTable.factsOf(inner);

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class CommandTable {
 
     private static final String RESOURCE = "/io/murmur/resp/commands.txt";
+    /// Matches the key column: optionally the first position, the last position and the step, and then optionally a
+    /// rule with its position.
     private static final Pattern KEYS =
             Pattern.compile("(?:(\\d+) (-?\\d+) (\\d+))? ?(?:(counted|declared|streams|store) (\\d+))?.*");
     private static final Map<String, Facts> BY_NAME = read();
@@ -45,6 +47,7 @@ final class CommandTable {
                 keys.add(words.get(at));
             }
             if ("streams".equals(rule)) {
+                // STREAMS is followed by the keys, and then by the same number of ids.
                 int from = indexOf("STREAMS", words) + 1;
                 keys.addAll(words.subList(from, from == 0 ? 0 : from + (words.size() - from) / 2));
             } else if ("store".equals(rule)) {
@@ -52,12 +55,15 @@ final class CommandTable {
             } else if (rule != null
                     && ruleAt < words.size()
                     && Command.upper(words.get(ruleAt)).matches("[0-9]{1,9}")) {
+                // The word at the rule's position is the number of keys that follow it.
                 int count = Integer.parseInt(Command.upper(words.get(ruleAt)));
                 keys.addAll(words.subList(ruleAt + 1, Math.min(words.size(), ruleAt + 1 + count)));
             }
             return keys;
         }
 
+        /// Adds the destination key of a `STORE` or `STOREDIST` option. Skips the arguments of `BY` and `GET`,
+        /// which could look like options.
         private void addStored(List<byte[]> words, List<byte[]> keys) {
             int at = ruleAt;
             while (at + 1 < words.size()) {
@@ -74,6 +80,8 @@ final class CommandTable {
             return isBlocking && (!"streams".equals(rule) || indexOf("BLOCK", words) >= 0);
         }
 
+        /// Returns the position of an option, or -1. Skips the two arguments of `GROUP`, which could look like
+        /// options.
         private static int indexOf(String option, List<byte[]> words) {
             for (int at = 1;
                     at < words.size();
@@ -93,6 +101,7 @@ final class CommandTable {
     static Facts factsOf(List<byte[]> words) {
         String name = Command.upper(words.get(0));
         Facts facts = BY_NAME.get(name);
+        // A command without keys may have subcommands, which have entries of their own.
         if (facts != null && facts.first() == 0 && facts.rule() == null && words.size() > 1) {
             return BY_NAME.getOrDefault(name + " " + Command.upper(words.get(1)), facts);
         }

@@ -116,11 +116,13 @@ public final class Dispatcher {
                 : waitedNanos > call.timeoutNanos;
     }
 
+    /// Takes the next step of a call: ends it at its deadline, sends its next attempt, or hedges a slow read.
     private void advance(Call call, long nowNanos) {
         if (nowNanos - call.deadlineNanos >= 0) {
             abandon(call, "the timeout has passed");
         } else if (call.open.isEmpty() && nowNanos - call.dueNanos >= 0) {
             if (!attempt(call, nowNanos) && !call.tried.isEmpty()) {
+                // No further node can be tried. Back off exponentially with jitter, and then try all nodes again.
                 long pause = PAUSE_NANOS_MIN << Math.min(call.pauses++, DOUBLINGS_MAX);
                 call.dueNanos = nowNanos + pause + random.nextLong(pause);
                 call.tried.clear();
@@ -178,6 +180,7 @@ public final class Dispatcher {
         }
         if (call.request().isRead() && call.request().connectionId() == Request.ANY_CONNECTION) {
             hedging.answered(nowNanos - attempt.sentNanos);
+            // If a hedged attempt has overtaken the original one, avoid the slower node.
             call.open.stream()
                     .filter(other -> other.sentNanos - attempt.sentNanos < 0)
                     .forEach(slow -> avoid(slow, nowNanos));
@@ -212,6 +215,7 @@ public final class Dispatcher {
                 && (call.identity().kind() != Identity.Kind.SEQUENCED
                         || isAborted
                         || Errors.BEFORE_LOOKUP.contains(code))) {
+            // This error says nothing about the earlier attempt, so the outcome stays unknown.
             abandon(call, "an earlier attempt got no reply");
         } else {
             boolean mayBePartial = hasRun || (isScript && !Errors.BEFORE_SCRIPT.contains(code));
@@ -226,6 +230,7 @@ public final class Dispatcher {
         }
     }
 
+    /// Makes the router prefer other nodes over the node of this attempt for a short time.
     private void avoid(Attempt attempt, long nowNanos) {
         Peer peer = monitor.peer(attempt.link().address());
         if (peer != null) {

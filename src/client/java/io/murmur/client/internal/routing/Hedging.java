@@ -13,6 +13,7 @@ final class Hedging {
 
     private final long minDelayNanos;
     private long averageLatencyNanos;
+    /// The budget. Each completed read adds 1, and each hedged read costs [#READS_PER_HEDGE].
     private int credit = CREDIT_MAX;
 
     Hedging(long minDelayNanos) {
@@ -24,6 +25,8 @@ final class Hedging {
         credit = Math.min(CREDIT_MAX, credit + 1);
     }
 
+    /// Returns whether to hedge a call now: it is a read of keys, its only attempt is much slower than average, and
+    /// the budget suffices.
     boolean isDue(Call call, long nowNanos) {
         Request request = call.request();
         return minDelayNanos > 0

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Assigns an [Identity] to each write, so that the cluster can recognize retries.
+/// Assigns an [Identity] (an operation id) to each write, so that the cluster can recognize retries.
 ///
-/// The server keeps one row for each sequenced id. The client therefore reuses these ids, and needs only as many as
-/// it has writes in flight. It reuses an id only after the previous write with that id has definitely ended.
+/// A *sequenced* id is used for many writes, each with a higher number. The server keeps one row for each such id.
+/// The client therefore reuses these ids, and needs only as many as it has writes in flight. It reuses an id only
+/// after the previous write with that id has definitely ended.
 final class Identities {
 
     private static final String FEATURE = "sequenced-once";
@@ -30,6 +31,7 @@ final class Identities {
                 + Integer.toString(random.nextInt(1 << 30), Character.MAX_RADIX) + ".";
     }
 
+    /// Returns the identity for a request, or [Identity#NONE] if the request needs none or cannot have one.
     Identity assign(Request request, Topology topology, long wallMillis) {
         List<byte[]> keys = request.keys();
         if (request.isRead()
@@ -80,6 +82,7 @@ final class Identities {
     }
 
     private Identity leaderless(long wallMillis) {
+        // The id combines the time with a counter, and keeps increasing even if the clock is set back.
         lastLeaderless = Math.max(lastLeaderless + 1, wallMillis << COUNTER_BITS);
         return new Identity(
                 Identity.Kind.LEADERLESS,

@@ -87,6 +87,7 @@ final class Monitor {
             if (peer.probe != null) {
                 checkProbeTimeout(peer, peer.probe, nowNanos);
             } else if (peer.equals(asked) || nowNanos - peer.probeNanos >= 0) {
+                // A node that is down is always asked for the topology, because only that reply proves its cluster.
                 probe(peer, !peer.isUp || peer.equals(asked), nowNanos);
             }
         }
@@ -149,6 +150,7 @@ final class Monitor {
         peer.lastReplyNanos = nowNanos;
         if (attempt.equals(peer.probe)) {
             long sample = nowNanos - attempt.sentNanos;
+            // Adopt a lower sample at once, and approach a higher one slowly.
             peer.roundTripNanos = peer.isUp && sample > peer.roundTripNanos
                     ? peer.roundTripNanos + (sample - peer.roundTripNanos) / SMOOTHING
                     : sample;
@@ -178,8 +180,10 @@ final class Monitor {
                 lastFailure = from + " belongs to another cluster";
                 return false;
             }
+            // The client switches to the other cluster, so every node must prove its membership again.
             peers.values().forEach(peer -> peer.isUp = false);
         } else if (known != null && !isOutdated && (next.epoch() < known.epoch() || !next.reachesMajority())) {
+            // The node belongs to this cluster, but its topology is older or it is in a minority. Ask another node.
             refreshTopologySoon(nowNanos);
             return true;
         }

@@ -22,6 +22,7 @@ final class OpenAttempts {
     void remove(Attempt attempt, long nowNanos) {
         Deque<Attempt> queue = byLink.get(attempt.link());
         if (queue != null && queue.remove(attempt) && !queue.isEmpty()) {
+            // The next attempt has been queued behind this one, so its own wait starts only now.
             queue.element().waitingSinceNanos = nowNanos;
         }
     }

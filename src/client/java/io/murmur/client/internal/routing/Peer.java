@@ -15,6 +15,7 @@ final class Peer {
     Attempt probe;
 
     boolean isAskedForTopology;
+    /// The time at which the next probe is due.
     long probeNanos;
     long lastReplyNanos;
 

@@ -104,6 +104,8 @@ final class Router {
     private int rankInActive(int index, Peer peer, Topology topology) {
         int nodes = topology.nodes().size();
         int batches = openAttempts.countOn(new Link(peer.address, LEADERLESS_CONNECTION)) / BATCHED_MAX;
+        // Each full batch in flight moves the node behind all others. Ties go to the nodes in order, starting at the
+        // favorite.
         return batches * nodes + Math.floorMod(index - favorite, nodes);
     }
 
@@ -133,6 +135,9 @@ final class Router {
     /// A node preserves the order of the commands on a connection. It therefore executes Paxos writes and session
     /// commands one at a time, and it waits when the next command is for another Raft group. Spreading such
     /// commands over several connections lets them run concurrently.
+    ///
+    /// Id 0 is for leaderless commands, and the ids from 1 to `sharedConnections` are for spreading. The next id is
+    /// for calls that cannot fail over, and the one after it for Paxos reads.
     private int connectionIdOf(Call call, Topology.@Nullable Namespace namespace, int partition) {
         Request request = call.request();
         if (request.connectionId() != Request.ANY_CONNECTION) {
@@ -149,6 +154,7 @@ final class Router {
         } else if (namespace.isLeaderless()) {
             return LEADERLESS_CONNECTION;
         }
+        // Commands for the same Raft group share a connection.
         int group = namespace.name().hashCode() + (namespace.leaders().size() > 1 ? partition : 0);
         return 1 + Math.floorMod(group, settings.sharedConnections());
     }

@@ -17,6 +17,7 @@ final class Slots {
         for (int at = hasTag ? open + 1 : 0; at < (hasTag ? close : key.length); at++) {
             crc ^= (key[at] & 0xFF) << Byte.SIZE;
             for (int bit = 0; bit < Byte.SIZE; bit++) {
+                // The negation turns the top bit into a mask, so the polynomial is applied only if that bit is set.
                 crc = (crc << 1) ^ (-((crc >> 15) & 1) & POLYNOMIAL);
             }
         }

@@ -53,6 +53,7 @@ final class Wire {
         return all;
     }
 
+    /// Adds the operation id of the call to a command, and wraps it in `KV.DELAYS` if it is traced.
     private static List<byte[]> withIdentity(Call call, List<byte[]> command) {
         Identity identity = call.identity();
         boolean isTraced = call.request().isTraced() && !call.request().isTransaction();
@@ -84,6 +85,7 @@ final class Wire {
         return words;
     }
 
+    /// Returns whether a `SET` is sent as `KV.SET`, because only that command accepts the id of a leaderless write.
     private static boolean isRenamed(Call call) {
         return call.identity().kind() == Identity.Kind.LEADERLESS
                 && call.request().command().name().equals("SET");
@@ -100,6 +102,7 @@ final class Wire {
             // The read has run outside the session, so it may be older than what the session has seen.
             return new Answer(replies.get(0), null, null);
         }
+        // In a session, the replies are those to BEGIN, the command, TOKEN and END.
         Reply outer = replies.get(hasSession ? 1 : 0);
         boolean hasTrace = request.isTraced() && outer.type() == Reply.Type.MAP;
         Reply reply = hasTrace ? outer.get("reply") : outer;
