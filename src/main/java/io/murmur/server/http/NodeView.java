@@ -166,6 +166,8 @@ public interface NodeView {
 
     /// An outage, with the current state of the keys that were written on both sides of it. An outage is a period
     /// in which this node could not reach a peer.
+    ///
+    /// @param conflictOutcomes the current state of each conflicting key, in the order of the outage's keys
     record OutageWithConflicts(Outage outage, List<ConflictOutcome> conflictOutcomes) {
         public OutageWithConflicts {
             conflictOutcomes = List.copyOf(conflictOutcomes);
