@@ -75,6 +75,7 @@ final class AuditRequest {
         ReplicaStatus standing = answer.status();
         standings.put(from, standing);
         if (standing.condition() != Condition.WHOLE) {
+            // This replica lacks rows and cannot be compared. Stop waiting for it, but do not keep its reply.
             poll.agree(from);
         } else if (!hasLeader(standing)) {
             if (!hasRequestedLeader) {
@@ -96,6 +97,7 @@ final class AuditRequest {
         return switch (message) {
             case AskDigests _ -> answer instanceof Digests;
             case AskHeld(_, var keys) ->
+                // A reply may cover only the first of the requested keys. A healthy replica returns at least one row.
                 answer instanceof Held held
                         && held.rows().size() <= keys.size()
                         && (keys.isEmpty()

@@ -11,6 +11,7 @@ import io.murmur.machine.Outputs;
 /// @param <R> the type of the report
 public interface Inquiry<R> {
 
+    /// Sends the first request.
     void begin(Now now, Outputs<?> out);
 
     /// Handles a replica's reply. Replies to other requests are ignored.

@@ -28,7 +28,9 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     private final Key key;
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
+    /// The replicas that still take part. A replica drops out when it gives no usable reply.
     private final Set<NodeId> asked = new TreeSet<>();
+    /// The replicas that can be asked. A reply counts only if it names one of them as the leader.
     private final Set<NodeId> responsive = new TreeSet<>();
     private final Observations seen = new Observations();
     private @Nullable AuditRequest request;
@@ -70,6 +72,8 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
         }
     }
 
+    /// Requests the key's row from the remaining replicas. A reply counts only if its replica has applied the log
+    /// up to index `applied`.
     private void ask(long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
         AuditRequest next =
@@ -96,6 +100,7 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
         }
     }
 
+    /// Evaluates the request once it is over, and then either ends the inquiry or starts the second round.
     private void advance(AuditRequest current, Now now, Outputs<?> out) {
         if (!current.isOver()) {
             return;
@@ -127,6 +132,7 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
 
     @Override
     public ShownKey report() {
+        // Only log positions can prove a contradiction, so Paxos replicas never report one.
         return new ShownKey(key, group, leader, replicas, seen.last(), hasLog && seen.isContradictory());
     }
 }

@@ -62,6 +62,8 @@ final class Observations {
         return false;
     }
 
+    /// Returns whether two reports differ although they must be equal. They must be equal if both were read at the
+    /// same log index, or if the later row had already been written at the index of the earlier report.
     private static boolean contradict(Seen earlier, Seen later) {
         // An absent row proves nothing about earlier entries, because the time of its deletion is unknown.
         boolean wasThere = later.row().exists() && later.row().index() <= earlier.applied();

@@ -66,7 +66,9 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
     /// The replicas that still take part in the comparison.
     private final SortedSet<NodeId> remaining = new TreeSet<>();
+    /// The comparison ends when fewer replicas than this take part.
     private final int remainingMin;
+    /// The replicas that have not been silent. A reply counts only if it names one of them as the leader.
     private final Set<NodeId> responsive = new TreeSet<>();
     private final SortedMap<Key, DifferingKey> differing = new TreeMap<>();
     private Phase phase = Phase.PAGE;
@@ -172,6 +174,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         }
     }
 
+    /// Evaluates the request once it is over. Then it ends the page, or checks the suspect keys again.
     private void advance(AuditRequest asked, Now now, Outputs<?> out) {
         if (!asked.isOver()) {
             return;
@@ -202,12 +205,14 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         } else {
             checks++;
             classify(held);
+            // Raft stops after the second check. Paxos continues until every suspect key has been classified.
             isSettled =
                     hasLog ? phase == Phase.SECOND_CHECK || (comparesRows && suspects.isEmpty()) : suspects.isEmpty();
         }
         if (isSettled) {
             endPage(now, out);
         } else if (!hasLog && phase != Phase.PAGE) {
+            // Give the Paxos replicas time to repair each other: 2 ms, 4 ms, 8 ms and so on.
             pausedUntilNanos = now.nanosAfterMillis(1L << checks);
         } else {
             checkSuspects(phase == Phase.PAGE ? Phase.FIRST_CHECK : Phase.SECOND_CHECK, applied, now, out);
@@ -235,11 +240,13 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
             }
         }
         page.forEach((key, shown) -> {
+            // A key is suspect if a replica lacks it, or if its digests differ.
             if (shown.size() < pages.size() || !shown.stream().allMatch(shown.getFirst()::equals)) {
                 suspects.put(key, new Observations());
             }
         });
         if (suspects.size() > KEYS_PER_REQUEST_MAX) {
+            // Shorten the page so that its suspect keys fit into one request.
             endPageAt(suspects.keySet().stream()
                     .skip(KEYS_PER_REQUEST_MAX - 1)
                     .findFirst()
@@ -262,6 +269,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         for (Held one : held.values()) {
             shown = Math.min(shown, one.rows().size());
         }
+        // A reply may cover only the first keys. The page then ends at the last key that all replies cover.
         if (shown < suspects.size()) {
             endPageAt(List.copyOf(suspects.keySet()).get(Math.max(0, shown - 1)));
         }

@@ -49,7 +49,8 @@ final class Attempt {
     private static final Reply DISK_FULL = new Reply.Failure(
             "DISKFULL", "this node cannot store the decision of a two-phase commit; not executed. Use another node");
 
-    /// The outcome that this coordinator has chosen. The home group may still overrule it.
+    /// The outcome that this coordinator has chosen. The home group, which is the participant that stores the
+    /// binding decision, may still overrule it.
     private enum Intent {
         NONE,
         COMMIT,
@@ -62,6 +63,8 @@ final class Attempt {
     private final TransactionHeader header;
     private final @Nullable Split split;
     private final boolean isInOrder;
+    /// Whether all groups execute the transaction at one agreed wall time, so that they agree on which keys have
+    /// expired.
     private final boolean isTimed;
     private final RemoteRows rows;
     private Intent intent = Intent.NONE;
@@ -125,6 +128,7 @@ final class Attempt {
         if (waiting.isEmpty()) {
             decide.run();
         } else if (first.values().stream().anyMatch(vote -> vote.isPrepared() && vote.validUntilMillis() <= millis)) {
+            // A key expires by the chosen time, so the results that its group has prepared are out of date.
             release();
             request.retryAfterDeadline(header.groups(), parts);
         } else {
@@ -165,6 +169,8 @@ final class Attempt {
                 then.run();
             } else {
                 abort(
+                        // All groups have been asked to prepare if this round included the last group, or if it
+                        // followed the locking round.
                         stage == Stage.PREPARE
                                 && (isLocked || groups.contains(header.groups().getLast())),
                         round);
@@ -226,6 +232,7 @@ final class Attempt {
     private void runWith(List<GroupId> senders) {
         senders.forEach(group -> rows.add(group, LockedRows.of((Reply.Bulk) replyOf(group))));
         if (isTimed && operation.watched().stream().anyMatch(watched -> rows.isDue(watched.key()))) {
+            // A watched key has expired by the time of the transaction, which counts as a change.
             release();
             request.answer(CommitMeter.Event.DISCARDED, Replies.NULL_ARRAY);
             return;
@@ -241,6 +248,8 @@ final class Attempt {
         }
     }
 
+    /// Runs the commands on the rows that have been fetched so far. If a row is missing, it fetches the row and
+    /// starts again.
     private void runOrFetch() {
         Workspace keys = open();
         Reply reply;
@@ -369,6 +378,7 @@ final class Attempt {
 
     /// Decides a three-phase commit. The home group stores the commit, unless another node has already made it abort.
     private void commitAtHome(Reply reply) {
+        // Holds the reply once the home group has committed, and stays empty otherwise. Both callbacks share it.
         List<Reply> committed = new ArrayList<>(1);
         BiConsumer<Resolution, Rounds.Round> decided = (resolution, round) -> {
             request.timeline().add(Stage.DECIDE, round);
@@ -395,6 +405,8 @@ final class Attempt {
         }
     }
 
+    /// Proposes a commit or an abort to the home group. `decided` receives the home group's decision, and
+    /// `finished` runs when the round that informs the other groups has ended.
     private void endAtHome(
             boolean commits, BiConsumer<Resolution, Rounds.Round> decided, Consumer<Rounds.Round> finished) {
         choose(commits ? Intent.COMMIT : Intent.ABORT);

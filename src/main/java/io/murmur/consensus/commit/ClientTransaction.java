@@ -133,6 +133,7 @@ final class ClientTransaction {
                         });
     }
 
+    /// Adds a reply's size to the total of this attempt, and returns whether the total is still within the limit.
     private boolean countReplyBytes(long bytes) {
         replyBytes += bytes;
         return replyBytes <= REPLY_BYTES_MAX;
@@ -171,6 +172,7 @@ final class ClientTransaction {
             if (round.all(vote -> vote.reply() instanceof Reply.Array)) {
                 answer(CommitMeter.Event.READ, split.merge(round::replyOf));
             } else if (round.any(vote -> vote.is(Replies.NULL_ARRAY))) {
+                // A key has changed between the two rounds. Fall back to an attempt with locks.
                 dependencies.counts().count(CommitMeter.Event.RETRIED);
                 attempt(groups, split, false);
             } else {
@@ -182,6 +184,7 @@ final class ClientTransaction {
     /// Retries after a flush has refused an attempt. The next attempt begins when all groups accept transactions
     /// again.
     void retryAfterFlush(List<GroupId> groups, @Nullable Split split) {
+        // An `Observe` without keys serves as a barrier. Its replies are not needed.
         send(groups, Stage.LOCK, _ -> new TransactionStep.Observe(List.of()), _ -> retry(groups, split));
     }
 
@@ -230,6 +233,8 @@ final class ClientTransaction {
                         timeoutMillis,
                         () -> !waiting.isEmpty() && dependencies.host().isClientWaiting(call.id()),
                         vote -> {
+                            // Only the first reply wakes the request. Clearing the set ends the waits in the other
+                            // groups.
                             if (!waiting.isEmpty()) {
                                 waiting.clear();
                                 woken(vote);
@@ -270,6 +275,7 @@ final class ClientTransaction {
         Invariant.check(!isAnswered, "a request must end only once");
         isAnswered = true;
         dependencies.counts().count(CommitMeter.Event.FAILED);
+        // `true` says that the transaction may have been executed.
         dependencies.host().giveUp(call.id(), true);
     }
 }

@@ -65,6 +65,8 @@ public final class Coordinator {
     }
 
     private TransactionHeader nextHeader(CommitProtocol protocol, List<GroupId> groups) {
+        // Only two-phase commit relies on this node's disk. The lineage shows later whether that disk has lost data
+        // since.
         long lineage = protocol == CommitProtocol.TWO_PHASE ? decisions.lineage(dependencies.random()) : 0;
         return new TransactionHeader(
                 new TransactionId(self.node(), lineage, self.start(), ++lastNumber), protocol, groups);

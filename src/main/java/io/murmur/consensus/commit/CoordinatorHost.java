@@ -32,6 +32,7 @@ public interface CoordinatorHost {
     /// Adds a record to this node's log. The host calls [Decisions#synced] when the record is on disk.
     void log(Consumer<BytesWriter> record);
 
+    /// Returns the environment in which the commands of a group run.
     CommandEnvironment surroundingsOf(GroupId group);
 
     /// Sends the reply to a client's request. See [CallerStep#answer].

@@ -60,6 +60,8 @@ public final class Decisions {
         this.incarnation = incarnation;
         if (checkpoint != null) {
             BytesReader in = new BytesReader(checkpoint);
+            // Another incarnation means that the disk has lost data, so decisions of the stored lineage may be
+            // missing.
             boolean isComplete = in.i64() == incarnation;
             long stored = in.i64();
             lineage = isComplete ? stored : NO_LINEAGE;
@@ -79,6 +81,7 @@ public final class Decisions {
     /// its transactions are treated as transactions from before a loss of data.
     long lineage(RandomGenerator random) {
         if (lineage == NO_LINEAGE) {
+            // Setting the lowest bit ensures that the result is not `NO_LINEAGE`.
             lineage = random.nextLong() | 1;
             hasChanged = true;
         }
@@ -100,6 +103,7 @@ public final class Decisions {
         log(header, host, then);
     }
 
+    /// Runs the timeout callbacks of the commits whose sync is overdue.
     void tick(Now now) {
         while (!deadlines.isEmpty() && now.hasReached(deadlines.getFirst().nanos())) {
             deadlines.removeFirst().onTimeout().run();
@@ -143,6 +147,7 @@ public final class Decisions {
         Invariant.check(appended <= unsynced.size(), "only logged decisions can be synced");
         for (; appended > 0; appended--) {
             Unsynced one = unsynced.remove();
+            // Deadlines are in the order of the decisions. A decision has none if it timed out or was taken over.
             if (!deadlines.isEmpty() && deadlines.getFirst().id().equals(one.id())) {
                 deadlines.removeFirst();
             }

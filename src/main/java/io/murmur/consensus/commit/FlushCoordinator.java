@@ -112,6 +112,8 @@ public final class FlushCoordinator {
         proceed();
     }
 
+    /// Sends queued tasks up to the concurrency limit. When none is in flight, it starts the next step, or `END`
+    /// after a failure.
     private void proceed() {
         boolean isSlow = kind == FlushStep.Kind.BEGIN || kind == FlushStep.Kind.PAGE;
         while (!hasFailed && !tasks.isEmpty() && inFlight < (isSlow ? SLOW_STEPS_AT_ONCE : QUICK_STEPS_AT_ONCE)) {
@@ -141,8 +143,10 @@ public final class FlushCoordinator {
         if (kind == FlushStep.Kind.BEGIN && reply instanceof Reply.Int(var token)) {
             tokens.put(group, token);
         } else if (reply instanceof Reply.Array(var parts) && parts.size() == 1) {
+            // An array with one element means that the group has deleted its last page.
             tokens.remove(group);
         } else if (reply instanceof Reply.Array(var parts)) {
+            // The reply holds the number of deleted keys, and the argument that requests the next page.
             deleted += ((Reply.Int) parts.getFirst()).value();
             tasks.add(new Task(group, ((Reply.Int) parts.getLast()).value()));
         } else if (!reply.equals(Replies.OK)) {

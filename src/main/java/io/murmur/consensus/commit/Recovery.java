@@ -87,6 +87,9 @@ final class Recovery {
         }
     }
 
+    /// Handles a report about an open transaction. A report that it is blocked is only recorded. Any other report
+    /// starts recovery, unless this node is working on the transaction or has recently learned that it is blocked
+    /// on another node.
     void receive(GroupMessage.InDoubt doubt) {
         TransactionHeader header = doubt.header();
         Blocked known = blocked.get(header.id());
@@ -104,6 +107,7 @@ final class Recovery {
         return host.now().hasReached(new Now(one.reportedNanos(), 0).nanosAfterMillis(millis));
     }
 
+    /// Ends a transaction according to the table in the class comment.
     private void recover(TransactionHeader header) {
         Invariant.check(!inProgress.contains(header.id()), "a transaction in progress must not be recovered");
         TransactionId id = header.id();
@@ -111,6 +115,7 @@ final class Recovery {
         Consumer<Resolution> then = resolution -> ended(id, resolution != Resolution.UNDECIDED);
         inProgress.add(id);
         if (!isOwn && !safeguards.has(Safeguard.DECIDE_AT_HOME)) {
+            // Deliberately unsafe. Only simulations that switch the safeguard off get here.
             termination.release(id, header.groups());
             then.accept(Resolution.UNDECIDED);
         } else if (!header.isTwoPhase()) {
@@ -163,6 +168,8 @@ final class Recovery {
                 decide(header, true, then);
             } else {
                 if (isPrepared) {
+                    // All groups have prepared, but only the coordinator or an operator may commit. Report the
+                    // transaction as blocked.
                     host.announce(new GroupMessage.InDoubt(header, true));
                 }
                 then.accept(Resolution.UNDECIDED);

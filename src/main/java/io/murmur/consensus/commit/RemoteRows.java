@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// The rows that a coordinator has locked and fetched from several groups for one attempt. The commands of the
 /// transaction run on these rows. Mutable.
 ///
-/// Each group numbers its pages independently, so the [names][HiddenKeys#foreign] of pages include the group. Other
-/// hidden rows, such as scripts, come from the home group.
+/// *Hidden rows* are internal rows that clients cannot name, such as scripts and the *pages* in which a large
+/// collection is stored. Each group numbers its pages independently, so the [names][HiddenKeys#foreign] of pages
+/// include the group. Other hidden rows come from the home group, the participant with the lowest number.
 final class RemoteRows implements StoredKeys {
 
     /// The number of single-page fetches from one collection at which all its pages are requested.
@@ -137,6 +138,7 @@ final class RemoteRows implements StoredKeys {
     void add(GroupId group, LockedRows locked) {
         wallMillis = Math.max(wallMillis, locked.wallMillis());
         locked.rows().forEach((key, item) -> {
+            // This row holds the last page number that the group has assigned.
             boolean isCounter = key.equals(HiddenKeys.LAST_PAGE);
             if (isCounter) {
                 lastPages.put(group, Pages.numberIn(item));
@@ -156,6 +158,7 @@ final class RemoteRows implements StoredKeys {
     /// @throws Aborted if the transaction is not allowed to read the row
     TransactionStep.Fetch fetchOf(TransactionId id, Key key) {
         Location location = locations.get(key);
+        // Only scripts and pages can be fetched on demand. All other rows must have arrived with the locks.
         if (location == null ? !HiddenKeys.isScript(key) : !HiddenKeys.isPage(location.row())) {
             throw notSupported();
         } else if (++fetches > FETCHES_MAX || bytes > 2 * StagedChanges.BYTES_MAX) {
@@ -165,6 +168,7 @@ final class RemoteRows implements StoredKeys {
         }
         int count = Objects.requireNonNullElse(fetchesOf.get(location.owner()), 0) + 1;
         fetchesOf.put(location.owner(), count);
+        // Naming the owner asks for all pages of its collection at once.
         return new TransactionStep.Fetch(id, location.row(), count == PAGES_BEFORE_ALL ? location.owner() : null);
     }
 
@@ -196,6 +200,8 @@ final class RemoteRows implements StoredKeys {
                 changes.computeIfAbsent(group, _ -> new LinkedHashMap<>())
                         .put(location == null ? key : location.row(), item);
             } else if (Pages.numberIn(item) - lastPages.getOrDefault(group, 0L) > TransactionStep.PAGE_NUMBERS) {
+                // The row is the group's page counter, and the run has used more page numbers than a transaction may
+                // use.
                 throw tooLarge();
             }
         });

@@ -3,7 +3,7 @@ package io.murmur.consensus.commit;
 /// The outcome of a node's attempt to end a transaction.
 public enum Resolution {
     COMMITTED,
-    /// This node's step has aborted the transaction in its home group.
+    /// This node's request has aborted the transaction in its home group, the participant that stores the decision.
     ABORTED,
     /// The home group has no record of the transaction. Either it was aborted, or all groups have committed it and
     /// the decision has been dropped.

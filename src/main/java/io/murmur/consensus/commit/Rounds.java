@@ -20,8 +20,9 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the steps of transactions to their participants, and collects the replies. A *round* is one step to each of
-/// several groups. Not thread-safe.
+/// Sends the requests of a commit protocol ([TransactionStep]) to the participants, and collects the replies. A
+/// *round* sends one request to each of several groups, and ends when all of them have replied or timed out. Not
+/// thread-safe.
 final class Rounds {
 
     /// The start of the request and connection numbers. They are negative, so they never collide with those of
@@ -46,6 +47,7 @@ final class Rounds {
             return wanted.equals(reply);
         }
 
+        /// Returns whether it is unknown if the participant has executed the request.
         boolean isUnknown() {
             return reply == null ? mayHaveRun : is(DROPPED);
         }
@@ -143,9 +145,11 @@ final class Rounds {
             PendingRequest waiting) {
         long number = ++lastNumber;
         pending.put(number, waiting);
+        // The number serves as both the request id and the connection id.
         host.call(group, new GroupRequest(number, number, client, blocks, operation), timeoutMillis);
     }
 
+    /// Passes the outcome of the request with this id to its callback.
     void ended(long id, Vote vote) {
         Objects.requireNonNull(pending.remove(id)).then().accept(vote);
     }

@@ -60,6 +60,7 @@ final class Split {
         return split;
     }
 
+    /// Assigns a command to the groups of its keys. Returns false if the command cannot be divided.
     private boolean add(CrossGroup.KeyedCommand keyed, GroupId home) {
         Request command = keyed.command();
         List<GroupId> groups = keyed.keys().stream().map(transaction::groupOf).toList();
@@ -68,6 +69,7 @@ final class Split {
         if (command.is(0, "SELECT") || command.is(0, "KV.ONCE") || command.is(0, Sequenced.RUN)) {
             return false;
         } else if (groups.isEmpty() || Collections.frequency(groups, groups.getFirst()) == groups.size()) {
+            // The command stays whole. A command without keys goes to the home group, the first participant.
             GroupId only = groups.isEmpty() ? home : groups.getFirst();
             indexes.put(only, append(only, command));
         } else if (command.is(0, "MSET") && command.size() == 1 + 2 * groups.size()) {
@@ -81,15 +83,19 @@ final class Split {
         return merges.add(new Merged(merge, groups, indexes));
     }
 
+    /// Gives each group a copy of the command with only that group's keys. For example, `MSET a 1 b 2` becomes
+    /// `MSET a 1` and `MSET b 2`.
     private void divide(Request command, List<GroupId> groups, int wordsPerKey, Map<GroupId, Integer> indexes) {
         SortedMap<GroupId, List<byte[]>> words = new TreeMap<>();
         for (int at = 1; at < command.size(); at++) {
+            // Argument 0 is the command's name, which begins each copy.
             words.computeIfAbsent(groups.get((at - 1) / wordsPerKey), _ -> new ArrayList<>(List.of(command.at(0))))
                     .add(command.at(at));
         }
         words.forEach((group, own) -> indexes.put(group, append(group, Request.ofBytes(own.toArray(byte[][]::new)))));
     }
 
+    /// Appends a command to a group's part, and returns its index in that part.
     private int append(GroupId group, Request command) {
         List<Request> part = parts.computeIfAbsent(group, _ -> new ArrayList<>());
         part.add(command);

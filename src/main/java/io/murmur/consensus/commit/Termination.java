@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Commits or aborts prepared transactions. It first asks the home group, whose reply is final, and then notifies the
-/// other groups. Any node may do this at any time. Not thread-safe.
+/// Commits or aborts prepared transactions. It first asks the *home group*, the participant that stores the final
+/// decision, and then notifies the other groups. Any node may do this at any time. Not thread-safe.
 ///
 /// This class retries nothing, because the leaders report every transaction that stays open.
 final class Termination {
 
     private static final int TIMEOUT_MILLIS = 3_000;
-    /// How long a decision that the home group may drop waits to be sent along with another step to that group. After
-    /// this time it is sent in a step of its own.
+    /// How long a request to forget a decision waits for another message to the home group that can carry it. After
+    /// this time, the request is sent on its own.
     private static final int FORGET_MILLIS = 1_000;
     private static final Client NO_CLIENT = Client.in(0);
 
@@ -79,14 +79,17 @@ final class Termination {
         return home.all(vote -> vote.is(TransactionStep.ABSENT)) ? Resolution.ENDED : Resolution.UNDECIDED;
     }
 
+    /// Returns whether a participant has aborted the transaction or has no record of it.
     static boolean isGone(Rounds.Vote vote) {
         return vote.is(TransactionStep.ABORTED) || vote.is(TransactionStep.ABSENT);
     }
 
     private void finish(TransactionHeader header, boolean commits, Listener listener) {
+        // The home group is the first of the groups.
         List<GroupId> others = header.groups().subList(1, header.groups().size());
         send(others, new TransactionStep.Finish(header.id(), commits), round -> {
             boolean isComplete = round.all(vote -> vote.is(Replies.OK));
+            // Once all groups have applied the commit, none of them will ask the home group about it again.
             if (commits && (isComplete || !safeguards.has(Safeguard.KEEP_DECISION))) {
                 forgettable
                         .computeIfAbsent(

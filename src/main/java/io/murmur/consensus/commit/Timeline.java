@@ -29,9 +29,11 @@ final class Timeline {
         Served served = last == null ? null : last.served();
         long elapsed = takeElapsed();
         if (served == null) {
+            // If the last request timed out, the time counts as silence. A round without requests keeps its stage.
             Span.add(spans, last == null ? stage : Stage.SILENCE, self, elapsed);
             return;
         }
+        // The leader measured its times with another clock, so cap them at the time that has passed here.
         long queued = Math.min(elapsed, served.queuedNanos());
         long ran = Math.min(elapsed - queued, served.ranNanos());
         Span.add(spans, Stage.REPLICA_QUEUE, served.leader(), queued);

@@ -58,7 +58,8 @@ public final class GroupReplica {
     private final Rows rows;
     private final GroupSettings settings;
     private final RandomGenerator random;
-    /// The logged replies as of the last applied entry.
+    /// The replies of executed writes, as of the last applied entry. They are replicated so that a retry gets the
+    /// same reply.
     private ResultMemory results;
     private final SeenCommands seen = new SeenCommands();
     /// The index of the last entry that the rows include.
@@ -118,6 +119,7 @@ public final class GroupReplica {
         return new GroupMessage.ReplicaStatus(
                 applied,
                 isComplete ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING,
+                // A leader counts only when it is ready, which means that it has committed an entry of its own term.
                 raft.isLeader() && !raft.isReady() ? null : raft.leader());
     }
 
@@ -133,6 +135,8 @@ public final class GroupReplica {
 
     /// Returns the checkpoint that describes the current rows.
     public Checkpoint state() {
+        // A complete snapshot has restored what this replica had lost, so the checkpoint records it as a full member
+        // again.
         Membership membership = hasSnapshot() ? raft.membership().regained() : raft.membership();
         return new Checkpoint(raft.ballot(), membership, applied, appliedTerm, wallMillis, results.copy());
     }
@@ -179,6 +183,7 @@ public final class GroupReplica {
             if (snapshot == null || (snapshot.term != raft.term() && !hasSnapshot())) {
                 snapshot = new SnapshotReceiver(raft.term(), random.nextLong(), rows, settings.safeguards(), step);
             }
+            // A transfer that only fills a new replica is paused while the node limits background copying.
             if (!raft.isBeingCopied() || step.mayCopy() || !snapshot.mayPause(step)) {
                 boolean isMember = raft.prepareSnapshotRequest(step);
                 snapshot.tick(leader, isMember, isMember ? applied : 0, step);
@@ -285,6 +290,8 @@ public final class GroupReplica {
         if (leaderTerm != null && raft.isLeader()) {
             leaderTerm.submit(submit, step);
         } else {
+            // An earlier attempt without a reply suggests that the leader has failed, so it is passed on as a reason
+            // to check.
             raft.requireLeader(submit.mayHaveRun(), step);
             step.send(attemptId.caller().node(), new Declined(attemptId, false, raft.leader()));
         }

@@ -107,6 +107,7 @@ final class Acceptor {
         }
         return new PaxosMessage.Promised(
                 request.requestId(),
+                // Omit the value if the proposer already knows it or a later one.
                 held.ballot().isAfter(request.known()) ? held : Proposal.NONE,
                 ledger.state().purgeHistory());
     }
@@ -118,6 +119,7 @@ final class Acceptor {
         if (blockingPromise != null) {
             return new PaxosMessage.Refused(request.requestId(), blockingPromise);
         }
+        // An equal ballot is a duplicate request, which only needs the reply again.
         if (!ballot.equals(accepted)) {
             Invariant.check(isInOrder(accepted, ballot), "the accepted ballot must never decrease");
             store(request.key(), accepted, request.proposal());
@@ -143,6 +145,7 @@ final class Acceptor {
         Invariant.check(
                 own == null || own.ballot().isAfter(accepted),
                 "a promise in memory must be later than the accepted ballot");
+        // The accepted ballot counts as a promise, unless a later promise is in memory.
         Ballot promised = minPromise.max(own == null ? accepted : own.ballot());
         if (own == null && accepted.equals(Ballot.NONE) && !ballot.isAfter(minPromiseIfAbsent)) {
             return promised.max(minPromiseIfAbsent);
@@ -166,6 +169,7 @@ final class Acceptor {
 
     private void store(Key key, Ballot before, Proposal proposal) {
         Promise promise = promises.remove(key);
+        // A promise above the stored ballot must stay in force. Any other is covered by the row.
         if (promise != null && promise.ballot().isAfter(proposal.ballot())) {
             promises.put(key, new Promise(promise.ballot(), true, age));
         }
@@ -215,10 +219,11 @@ final class Acceptor {
         }
     }
 
-    /// Persists the terms of a page request, and reads the page.
+    /// Persists the era and the purge history that a page request of a [Sweep] carries, and reads the page.
     ///
     /// @throws RowOnDisk if the page must first be loaded from disk
     PaxosMessage.Page page(PaxosMessage.AskPage request) {
+        // Refuse all ballots of earlier eras from now on.
         minPromise = minPromise.max(new Ballot(request.terms().active(), 0, 0, 0));
         raiseCeiling(minPromise);
         persist(ledger.state()

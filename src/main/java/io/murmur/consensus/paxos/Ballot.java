@@ -7,7 +7,8 @@ import io.murmur.machine.Key;
 /// Identifies and orders the proposals for a register. No two proposals for a register have the same ballot. Ballots
 /// are compared by their components, in the order below.
 ///
-/// @param era is raised before a replica is filled. This voids the promises that the replica may have forgotten
+/// @param era is raised before an empty replica is filled with the data of the others. This voids the promises that
+///     the replica may have forgotten
 /// @param round is raised for each prepare
 /// @param proposer a random number that the proposer chooses when it starts, and again in each epoch
 /// @param step counts the proposals after one prepare. No ballot of another proposer lies between two steps

@@ -57,6 +57,7 @@ final class Cleanup {
         return hasMore;
     }
 
+    /// Cleans the next few registers that are due, once the previous ones are finished.
     void proceed() {
         if (!hasMore || deciding > 0 || !candidates.isEmpty()) {
             return;
@@ -80,6 +81,8 @@ final class Cleanup {
         }
     }
 
+    /// Deletes the expired rows of a register. If the register is empty, asks all replicas whether they hold the
+    /// same value.
     private void clean(Key key) {
         Proposal held = acceptor.held(key);
         Register register = new Register(key, held);
@@ -87,6 +90,7 @@ final class Cleanup {
                 ? context.all()
                 : context.all().stream().filter(context::isReachable).toList();
         if (!register.isEmpty()) {
+            // Reading through the proposer deletes the expired rows.
             deciding++;
             proposer.read(key, _ -> deciding--);
         } else if (needed.stream().allMatch(context::isReachable)) {
@@ -109,6 +113,8 @@ final class Cleanup {
         }
     }
 
+    /// Handles a replica's report of the ballot that it holds. Purges the register when all replicas have confirmed
+    /// it.
     void answered(NodeId from, PaxosMessage.Holds answer) {
         Candidate candidate = candidates.isEmpty() ? null : candidates.get(answer.requestId());
         if (candidate == null) {
@@ -116,6 +122,8 @@ final class Cleanup {
         }
         PaxosMessage.Purge purge = candidate.purge();
         if (!answer.accepted().equals(purge.ballot())) {
+            // This replica holds another value. Have the register accepted again, so that all replicas agree next
+            // time.
             candidates.remove(answer.requestId());
             deciding++;
             proposer.rewrite(purge.key(), answer.accepted(), _ -> deciding--);

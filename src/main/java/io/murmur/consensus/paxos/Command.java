@@ -12,6 +12,7 @@ final class Command {
     private static final long NANOS_PER_MICRO = 1_000;
 
     final GroupMessage.Submit submit;
+    /// Whether the command reads or writes its register.
     final Target.Use use;
 
     /// The result of the last execution. A command is executed again if its batch is retried.
@@ -40,6 +41,7 @@ final class Command {
         ranNanos += nanos;
     }
 
+    /// Adds the duration of a Paxos round to the total for that kind of round.
     void waited(PaxosMessage.Ask round, long nanos) {
         switch (round) {
             case PaxosMessage.Read _ -> readNanos += nanos;

@@ -74,6 +74,7 @@ final class Commands {
         return all.subList(next, all.size());
     }
 
+    /// Executes one command, or finds its stored reply. Returns false if the command is dropped or declined.
     private boolean execute(Command command, Register register, PurgeHistory purgeHistory, Execution.Effects effects) {
         GroupMessage.Submit submit = command.submit;
         GroupMessage.AttemptId name = submit.attemptId();
@@ -85,6 +86,8 @@ final class Commands {
                 || (command.use != Target.Use.READ && isCovered(command, purgeHistory.markOf(command.node())))) {
             return false;
         } else if (name.number() != submit.floor() && seen.unconfirmedBytes(name.caller()) > UNCONFIRMED_BYTES) {
+            // Flow control. The caller's oldest open command (its floor) is exempt, because only that one lets the
+            // caller confirm replies.
             context.step.send(command.node(), new GroupMessage.Declined(name, command.isProposed, context.self));
             return false;
         }
@@ -94,6 +97,7 @@ final class Commands {
         seen.noteExecuted(name, context.epoch(), command.outcome.reply(), true);
         if (command.use == Target.Use.READ) {
             if (submit.mayHaveRun()) {
+                // Raising the floor keeps the caller's unanswered earlier commands from running after this read.
                 register.raiseFloor(submit);
             }
         } else if ((command.outcome.hasEffect() || submit.mayHaveRun())
@@ -138,6 +142,8 @@ final class Commands {
         }
         effects.lookups().forEach(Lookups::report);
         if (!effects.notices().isEmpty()) {
+            // Paxos has no log index or term. The request id and the time serve callers as a unique id for detecting
+            // duplicates.
             context.step.announce(new GroupMessage.Announced(requestId >>> 1, now.wallMillis(), effects.notices()));
         }
     }

@@ -50,9 +50,11 @@ final class DigestExchange {
         }
     }
 
+    /// Records another replica's digests, and replies with this replica's digests if the sender asks for them.
     void take(NodeId from, PaxosMessage.Summary summary, boolean isSweeping) {
         List<Long> own = ledger.digests();
         received.put(from, summary.digests());
+        // A replica that is repairing itself is expected to differ, so its digests do not trigger a repair here.
         if (!summary.isSweeping()) {
             differing.merge(from, rangesThatDiffer(own, summary.digests()), (one, other) -> one & other);
         }
@@ -93,6 +95,7 @@ final class DigestExchange {
         checksNeeded = ranges == 0 ? CHECKS_MIN : checksNeeded;
         int due = 0;
         for (int range = 0; range < differingChecks.length; range++) {
+            // Count one more check if this range's bit is set, and otherwise start again at 0.
             differingChecks[range] = (ranges >> range & 1) == 0 ? 0 : differingChecks[range] + 1;
             due |= differingChecks[range] >= checksNeeded ? 1 << range : 0;
         }

@@ -102,6 +102,7 @@ final class Execution {
             }
             applyChanges(changes, keys, register, effects);
             if (isOverLimit) {
+                // The changes fit only without the unused pages, so remove those now.
                 expire(register, effects);
             }
             Blocked blocked = submit.waiter() == null ? null : keys.takeBlocked();
@@ -157,6 +158,7 @@ final class Execution {
         long millis = step.now().wallMillis();
         for (List<Key> expired = register.expiredBy(millis); !expired.isEmpty(); expired = register.expiredBy(millis)) {
             Workspace keys = new Workspace(register::find, millis, settings.environment(), random, Long.MAX_VALUE);
+            // Looking up an expired row deletes it.
             expired.forEach(keys::has);
             applyChanges(keys.changes(), keys, register, effects);
         }
@@ -211,6 +213,7 @@ final class Execution {
             public @Nullable Item find(Key row) {
                 requireOwn(register.key(), row);
                 Item item = isOutside(register.key(), row) ? findScript(row) : register.find(row);
+                // Fencing tokens must grow across the group, so the counter is at least the group's last token.
                 return row.equals(HiddenKeys.LAST_TOKEN)
                         ? Pages.counterAt(Math.max(token, Pages.numberIn(item)))
                         : item;
@@ -232,6 +235,7 @@ final class Execution {
 
             @Override
             public void checkTime() {
+                // The running time counts from the first call, so that short commands never read the clock.
                 sinceNanos = isTimed ? sinceNanos : step.runningNanos();
                 isTimed = true;
                 if ((step.runningNanos() - sinceNanos) / NANOS_PER_MILLI > settings.runMillisMax()) {

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Lists the fences of a group, which are the highest fencing tokens that its keys have seen. It reads one page of
-/// registers from a majority. If that majority does not agree on a register, the register is read through the
-/// proposer. Not thread-safe.
+/// registers from a majority, with a [Survey]. If that majority does not agree on a register, the register is read
+/// through the proposer. Not thread-safe.
 public final class FenceListing implements GroupTask.Work {
 
     /// The internal command `KV.FENCES [key]`, which reads the page of registers after a key. Without a key, it reads
@@ -44,6 +44,8 @@ public final class FenceListing implements GroupTask.Work {
         this.task = task;
         Key after = request.size() > 1 ? Key.ofOwned(request.at(1)) : Key.beforeHash(0);
         var rows = new WantedRows(after, PAGE_ROWS, Key.ALL_DATABASES);
+        // Only this replica sends values. The others send just their ballots, which are enough to check for
+        // agreement.
         task.survey = new Survey(context, PaxosMessage.Terms.NONE, rows, List.of(context.self));
     }
 
@@ -70,6 +72,7 @@ public final class FenceListing implements GroupTask.Work {
     }
 
     private void addOrRead(Key key, @Nullable Proposal agreed) {
+        // Without agreement, or without the agreed value itself, only a read through the proposer can tell the fence.
         if (agreed != null && agreed.isComplete()) {
             add(key, agreed);
             return;

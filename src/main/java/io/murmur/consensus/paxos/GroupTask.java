@@ -6,8 +6,9 @@ import io.murmur.resp.Reply;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A request that concerns all registers of a group, such as a listing of keys. It is served with [Survey]s. It is
-/// safe to retry, and it is declined when the epoch changes. Not thread-safe.
+/// A request that concerns all registers of a group, such as a listing of keys. It is served with [Survey]s, each of
+/// which reads one page of registers from all replicas. The request is safe to retry, and it is declined when the
+/// epoch changes. Not thread-safe.
 final class GroupTask {
 
     private static final int TIMEOUT_MILLIS = 10_000;
@@ -53,6 +54,7 @@ final class GroupTask {
     }
 
     void tick() {
+        // A task that times out ends without a reply. Its caller has its own timeout.
         isDone |= context.step.now().hasReached(deadlineNanos);
         if (survey != null) {
             survey.tick();
@@ -65,6 +67,7 @@ final class GroupTask {
         }
     }
 
+    /// Ends the task, and sends the reply to the caller.
     void answer(Reply reply) {
         isDone = true;
         context.step.send(command.node(), command.decided(reply, context.step.runningNanos()));

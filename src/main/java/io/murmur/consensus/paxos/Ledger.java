@@ -19,7 +19,9 @@ public final class Ledger {
     /// The number of ranges into which the key hashes are divided. Each range has its own digest.
     static final int RANGES = 16;
 
+    /// The top four bits of a key's hash select its range.
     private static final int RANGE_SHIFT = 60;
+    // The types of log entries.
     private static final int STORED = 0;
     private static final int STATE_CHANGED = 1;
 
@@ -131,6 +133,7 @@ public final class Ledger {
     /// @param proposal the new proposal, or [Proposal#NONE] if the register is removed
     Consumer<BytesWriter> store(Key key, Ballot before, Proposal proposal, long wallMillis) {
         long number = ++entries;
+        // XOR removes the old ballot from the digest and adds the new one.
         long change = before.digestWith(key) ^ proposal.ballot().digestWith(key);
         digests[rangeOf(key)] ^= change;
         newestMillis = Math.max(newestMillis, wallMillis);
@@ -164,6 +167,7 @@ public final class Ledger {
         if (number > entries) {
             hasGap |= number > entries + 1;
             entries = number;
+            // `count` reads the entry type, and checks that it is at most `STATE_CHANGED`.
             if (in.count(STATE_CHANGED) == STORED) {
                 newestMillis = Math.max(newestMillis, in.varint());
                 Key key = Key.ofOwned(in.bytes());

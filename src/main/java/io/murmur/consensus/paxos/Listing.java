@@ -61,6 +61,8 @@ final class Listing implements GroupTask.Work {
         }
     }
 
+    /// Evaluates the page that the replicas have sent, adds its keys to the result, and then requests the next page
+    /// or replies.
     @Override
     public void proceed() {
         Survey current = task.survey;
@@ -71,6 +73,7 @@ final class Listing implements GroupTask.Work {
                     .forEach((key, copies) -> addOrRead(
                             key, needsMajority ? copies.agreedBy(context.replicas()) : copies.at(context.self)));
             if (page.isEmpty()) {
+                // No replica has further registers, so this is the last page.
                 answer(0, true);
             }
         }
@@ -97,6 +100,7 @@ final class Listing implements GroupTask.Work {
         boolean hasExpired = agreed != null
                 && agreed.expiresAt() != 0
                 && agreed.expiresAt() <= context.step.now().wallMillis();
+        // An expiry time of 0 means that the client's key does not exist in the register.
         page.put(key, agreed != null && agreed.expiresAt() != 0);
         if (agreed == null || hasExpired) {
             pendingReads++;

@@ -51,7 +51,8 @@ public final class PaxosCaller implements Requester {
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// The range of the offset that [#startAbove] adds to a new start number. See `GroupCaller`.
+    /// The range of the offset that [#startAbove] adds to a new *start number*, the number that tells the processes
+    /// of one node apart. The offset makes two processes of a node choose different numbers.
     private static final long START_SPREAD = 1 << 20;
 
     /// Identifies the commands of one connection for one key, which are sent one at a time.
@@ -116,6 +117,7 @@ public final class PaxosCaller implements Requester {
     /// The voters that cannot serve this group, each with the time until which it is skipped.
     private final Map<NodeId, Long> avoided = new TreeMap<>();
 
+    /// The term and index of the most recent announcements, for detecting duplicates.
     private final LinkedHashSet<List<Long>> announced = new LinkedHashSet<>();
     private Caller self;
     private List<NodeId> voters;
@@ -205,6 +207,8 @@ public final class PaxosCaller implements Requester {
                 proposer,
                 new GroupMessage.Submit(
                         name,
+                        // The next two arguments are the floor, and the predecessor. There is never a predecessor,
+                        // because it is awaited here.
                         oldest().number,
                         0,
                         mustBeStored(command),
@@ -267,6 +271,8 @@ public final class PaxosCaller implements Requester {
                     command.proposer = null;
                     command.sentNanos = step.now().nanos();
                     if (proposer == null) {
+                        // A decline that names no proposer means that the replica cannot serve the group at the
+                        // moment.
                         avoid(from, step);
                     }
                 });
@@ -430,6 +436,8 @@ public final class PaxosCaller implements Requester {
             needsBarrier = mayHaveRun && target.use() != Target.Use.READ && !HiddenKeys.isHidden(key);
         }
         if (needsBarrier && !isDropped && settings.safeguards().has(Safeguard.FENCE_AFTER_TIMEOUT)) {
+            // The barrier is an `EXISTS`. The entry in `barriers` makes the proposer store it, and `begin` gives it
+            // the next number.
             barriers.put(key, lastNumber + 1);
             var read = new GroupOperation.Command(
                     Request.ofBytes(Value.of("EXISTS").bytes(), key.name()));

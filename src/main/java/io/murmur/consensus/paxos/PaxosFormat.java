@@ -34,6 +34,7 @@ public final class PaxosFormat {
             case PaxosMessage.Prepare request ->
                 request.known().writeTo(request.ballot().writeTo(begin(PREPARE, request, out)));
             case PaxosMessage.Accept request
+            // An accept with a `NOLOOP` writer has its own type, because it has an additional field.
             when request.writer() != 0 ->
                 request.proposal()
                         .writeTo(begin(ACCEPT_OF_WRITER, request, out))

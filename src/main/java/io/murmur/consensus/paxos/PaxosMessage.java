@@ -43,7 +43,7 @@ sealed interface PaxosMessage extends Message {
         }
     }
 
-    /// The reply to [Read].
+    /// The reply to [Read]. It gives the ballot of the proposal that the acceptor has accepted last.
     record Holds(long requestId, Ballot accepted) implements Answer {}
 
     /// The reply to a successful [Prepare].

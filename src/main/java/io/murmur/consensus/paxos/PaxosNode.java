@@ -67,6 +67,8 @@ public final class PaxosNode {
         roundBytes -= ended == null ? 0 : ended.bytes();
     }
 
+    /// Returns whether a sweep may request a page, and if so, gives it a permit. A *sweep* is a pass over a group's
+    /// registers that repairs or fills a replica.
     boolean tryAcquirePermit(Sweep sweep, Now now) {
         permits.values().removeIf(now::hasReached);
         boolean isFree = permits.size() < PERMITS;
@@ -90,6 +92,7 @@ public final class PaxosNode {
     /// @param item the content of the row, or null to remove the row
     void putScript(Key row, @Nullable Item item) {
         if (scriptBytes > SCRIPT_BYTES_MAX) {
+            // The cache has no eviction order. It is emptied when it is full.
             forgetScripts();
         }
         Item before = item == null ? scripts.remove(row) : scripts.put(row, item);

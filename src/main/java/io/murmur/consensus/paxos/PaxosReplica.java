@@ -106,6 +106,7 @@ public final class PaxosReplica {
     }
 
     private void serve(NodeId from, PaxosMessage.InEpoch request) {
+        // Requests from another epoch are dropped, because their senders count on other majorities.
         if (request.epoch() != context.epoch() && context.safeguards.has(Safeguard.REFUSE_OTHER_EPOCH)) {
             return;
         }
@@ -128,6 +129,8 @@ public final class PaxosReplica {
         }
     }
 
+    /// Lets the acceptor handle a request, and sends its reply once that is durable. Also returns the reply, for
+    /// the local proposer.
     private PaxosMessage.Answer answer(NodeId to, PaxosMessage.Ask ask) {
         PaxosMessage.Answer answer = acceptor.handle(ask);
         if (ask instanceof PaxosMessage.Prepare prepare) {
@@ -211,6 +214,7 @@ public final class PaxosReplica {
     ///
     /// @return false if the batch became full before all such work had run
     public boolean loaded() {
+        // Visit each item at most once, although items that must keep waiting are added again at the end.
         for (int left = parked.size(); left > 0; left--) {
             if (!context.step.hasRoom()) {
                 return false;

@@ -29,8 +29,9 @@ public interface PaxosStep extends PaxosMeter {
     /// Sends a message to all nodes.
     void announce(Message message);
 
-    /// Reports that this replica has stored a new value for a key. See
-    /// [io.murmur.engine.keyspace.CommandEnvironment#changed].
+    /// Reports that this replica has stored a new value for a key, so that clients that cache the key are notified.
+    ///
+    /// @param writer the `NOLOOP` connection that made the change and needs no notification, or 0
     default void changed(Key key, long writer) {}
 
     /// Adds a record to the log.

@@ -37,6 +37,7 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
 
     Row toRow() {
         BytesWriter out = new BytesWriter(HEADER_BYTES + BytesWriter.copiedOf(state.length()));
+        // The row expires at `dueMillis`, so that the expiry index finds the registers that need cleaning.
         return new Row(Item.text(writeTo(out).toByteArray()).until(dueMillis), version);
     }
 
@@ -46,8 +47,10 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
                 : readFrom(new BytesReader(row.item().content().value().bytes()));
     }
 
-    /// Encodes this proposal. Adding 1 turns [Item#NEVER] into `Long.MIN_VALUE`, which takes one byte after the
-    /// rotation.
+    /// Encodes this proposal.
+    ///
+    /// Most keys never expire, so [Item#NEVER] should be short. Adding 1 turns it into `Long.MIN_VALUE`, and
+    /// rotating that left gives 1, which takes one byte as a varint.
     BytesWriter writeTo(BytesWriter out) {
         return ballot.writeTo(out)
                 .varint(version)

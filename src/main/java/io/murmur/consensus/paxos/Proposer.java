@@ -204,6 +204,7 @@ final class Proposer {
 
     /// Tries to handle the batch with a single read or accept round. Returns false if the batch needs a prepare.
     private boolean beginSingleRound(KeyQueue queue, Proposal held) {
+        // If this proposer wrote the current value, its promises may still hold, and the prepare can be skipped.
         boolean isOwn = held.exists() && held.ballot().proposer() == id;
         if (!isOwn && queue.batch.stream().anyMatch(command -> command.use == Target.Use.WRITE)) {
             return false;
@@ -228,6 +229,7 @@ final class Proposer {
             purgeHistory = new PurgeHistory(purgeHistory.marks(), acceptor.lastPurgedToken());
         }
         Register register = new Register(queue.key, base);
+        // Commands that did not fit into the batch's time go back to the front of the queue, in their order.
         commands.execute(queue.batch, register, purgeHistory, queue.effects)
                 .reversed()
                 .forEach(queue.waiting::addFirst);
@@ -249,6 +251,7 @@ final class Proposer {
                 next);
     }
 
+    /// Returns the `NOLOOP` connection that alone has caused the changes of a batch, or 0 if there is none.
     private static long writerOf(KeyQueue queue) {
         long writer = queue.batch.isEmpty()
                 ? 0

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The information that a group keeps about all the registers that it has purged. It prevents a late command from
-/// running twice, and keeps fencing tokens growing.
+/// The information that a group keeps about all the registers that it has purged, that is, removed after their keys
+/// were deleted. It prevents a late command from running twice, and keeps fencing tokens growing.
 ///
 /// @param marks one mark for each node, sorted by node
 /// @param token the highest fencing token that a purged register had issued, or that a [TokenRaise] has set
@@ -23,6 +23,7 @@ record PurgeHistory(List<Mark> marks, long token) {
     /// and all commands of the node's earlier processes.
     record Mark(Caller caller, long below) {
 
+        /// Returns whether the command of `other` with this number may already have run.
         boolean covers(Caller other, long number) {
             return caller.start() > other.start() || (caller.start() == other.start() && number < below);
         }

@@ -78,11 +78,13 @@ final class Register {
         }
     }
 
+    /// Decodes the value of a proposal. The format is the rows, followed by the stored replies of each caller.
     Register(Key key, Proposal base) {
         this.key = key;
         if (base.exists()) {
             BytesReader in = new BytesReader(base.state().bytes());
             for (int left = in.count(in.remaining()); left > 0; left--) {
+                // A zero byte stands for the register's own key, which is not repeated.
                 put(in.u8() == 0 ? key : Key.ofOwned(in.bytes()), Item.readFrom(in));
             }
             while (!in.isAtEnd()) {
@@ -93,6 +95,7 @@ final class Register {
                 callers.put(stored.caller.node(), stored);
             }
         }
+        // Loading the rows with `put` has set the flag.
         isChanged = false;
     }
 
@@ -123,6 +126,7 @@ final class Register {
     ///
     /// @param item the content of the row, or null to remove the row
     void put(Key row, @Nullable Item item) {
+        // The map returns the replaced item, whose size is subtracted.
         bytes += weightOf(row, item) - weightOf(row, item == null ? items.remove(row) : items.put(row, item));
         isChanged = true;
     }

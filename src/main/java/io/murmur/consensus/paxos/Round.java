@@ -41,6 +41,7 @@ record Round(Proposal latest, int agreed, State state) {
         if (state != State.OPEN || index < 0) {
             return this;
         }
+        // Null means that this reply fails the round.
         Proposal next = switch (answer) {
             case PaxosMessage.Refused _ -> null;
             case PaxosMessage.Accepted _ -> latest;

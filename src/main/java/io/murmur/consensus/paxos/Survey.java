@@ -27,6 +27,7 @@ final class Survey {
     /// @param withValues the replicas that should send the values too, and not only the ballots
     Survey(ReplicaContext context, PaxosMessage.Terms terms, WantedRows rows, Collection<NodeId> withValues) {
         this.context = context;
+        // This is a template. `send` decides for each replica whether to request values.
         this.request = new PaxosMessage.AskPage(context.nextRequestId(), context.epoch(), terms, rows, false);
         this.withValues = withValues;
         send();
@@ -137,6 +138,7 @@ final class Survey {
             return null;
         }
 
+        /// Returns the proposal with this ballot, preferably a copy that includes its value.
         private Proposal withBallot(Ballot ballot) {
             Proposal found = Proposal.NONE;
             for (Proposal one : held.values()) {

@@ -70,6 +70,8 @@ public final class Suspects {
     /// Returns whether a node is a suspect. It stays one until a frame arrives from it.
     boolean has(NodeId node) {
         Long since = sinceNanos.isEmpty() ? null : sinceNanos.get(node);
+        // A frame has arrived since the suspicion began. Subtracting keeps the comparison valid if the clock
+        // overflows.
         if (since != null && heardNanos.applyAsLong(node) - since > 0) {
             sinceNanos.remove(node);
             return false;

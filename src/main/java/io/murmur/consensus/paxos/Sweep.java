@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/// One pass over the registers of a group, page by page, that brings this replica up to date. A sweep is cancelled
-/// when the epoch changes. Not thread-safe.
+/// One pass over the registers of a group, page by page, that brings this replica up to date. Each page is read from
+/// all replicas with a [Survey]. A sweep is cancelled when the epoch changes. Not thread-safe.
 ///
 /// A sweep copies a value only if a majority holds it. Every other register is decided again with a prepare and an
 /// accept. Copying a value that is not chosen would accept it in spite of any promises that the replica has
 /// forgotten.
 ///
-/// Every sweep except a repair first begins a new era, so that no earlier ballot can be chosen for a key that the
-/// sweep has already passed:
+/// Every sweep except a repair first begins a new *era*, the most significant part of a ballot. No earlier ballot can
+/// then be chosen for a key that the sweep has already passed:
 ///
 /// 1. It reads the last era from a majority.
 /// 2. It reserves the next era at a majority.
@@ -239,6 +239,8 @@ final class Sweep {
                 .count();
         boolean hadValues = withValues || purpose == Purpose.RECOVER;
         withValues = behind > COPY_THRESHOLD || 2 * behind > registers.size();
+        // If values are needed but were not requested, `nextPageStart` stays, and the same page is read again with
+        // values.
         if (hadValues || !withValues) {
             next = behind(current.upTo());
             registers.forEach((key, copies) -> update(key, copies, current));
@@ -248,6 +250,7 @@ final class Sweep {
     /// Returns the key after which the next page begins, skipping ranges that are not swept, or null if the sweep is
     /// complete.
     private @Nullable Key behind(@Nullable Key last) {
+        // Shift the bit set so that bit 0 is the range of the last key.
         int rest = last == null ? 0 : ranges >> Ledger.rangeOf(last);
         if (last == null || rest == 0) {
             return null;
@@ -264,6 +267,7 @@ final class Sweep {
         boolean isSettled = switch (purpose) {
             case RECOVER -> replace(key, own, copies.latestAt(survivors::contains));
             case FILL -> chosen != null && replace(key, own, chosen);
+            // Nothing to do if this replica is current, or if copying the chosen value makes it current.
             case REPAIR -> !latest.ballot().isAfter(own) || !latest.ballot().isAfter(learn(key, chosen));
             case MOVE -> chosen != null && isAtBothMajorities(key, chosen, copies, current);
         };
@@ -320,6 +324,7 @@ final class Sweep {
         proposer.rewrite(key, seen, chosen -> {
             pendingDecisions--;
             if (chosen == null) {
+                // The round has timed out, so read this page again.
                 next = after;
             } else if (!isDone() && !acceptor.isVoter()) {
                 acceptor.copy(key, chosen);

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Decides when a replica runs a [Sweep], and for which purpose. A replica runs only one sweep at a time. Not
-/// thread-safe.
+/// Decides when a replica runs a [Sweep], a pass over all registers that brings the replica up to date, and for which
+/// purpose. A replica runs only one sweep at a time. Not thread-safe.
 final class SweepScheduler {
 
     private final Sweep.Parts parts;
@@ -92,6 +92,8 @@ final class SweepScheduler {
         if (sweep == null && acceptor.isVoter()) {
             if (!digestExchange.hasMajority()) {
                 if (mayAsk) {
+                    // `true` tells the receivers that this replica is repairing itself, so that they do not start a
+                    // repair too.
                     digestExchange.ask(true);
                 }
             } else if (digestExchange.differences() == 0) {
@@ -139,6 +141,7 @@ final class SweepScheduler {
 
     /// Begins, continues or ends a sweep.
     void proceed() {
+        // A replica that does not vote must be filled first. A move takes precedence over a repair.
         if (sweep == null && !acceptor.isVoter()) {
             acceptor.beginFill();
             sweep = recovery == null || context.self.equals(context.replicas().joining())

@@ -26,6 +26,8 @@ record Target(Key key, Use use) {
         EITHER
     }
 
+    /// Finds the register and the kind of use from the operation's first command. An operation without a key uses
+    /// the register [HiddenKeys#KEYLESS].
     static Target of(GroupOperation operation, int database, CommandTable table) {
         if (isGroupTask(operation)) {
             return new Target(HiddenKeys.KEYLESS, Use.READ);
@@ -40,6 +42,7 @@ record Target(Key key, Use use) {
         if (facts == null || keyIndexes.isEmpty()) {
             return new Target(HiddenKeys.KEYLESS, Use.EITHER);
         }
+        // Only a single command without a wrapper counts as a pure read. A wrapper such as `KV.ONCE` may write.
         boolean isPlain = operation instanceof GroupOperation.Command(var sent) && sent.size() == command.size();
         return new Target(
                 Key.in(database, command.at(keyIndexes.getFirst())),

@@ -22,6 +22,7 @@ final class TokenRaise implements GroupTask.Work {
     TokenRaise(ReplicaContext context, GroupTask task, long token) {
         this.context = context;
         this.task = task;
+        // The request asks for no rows. It only makes each replica persist the token before it replies.
         var terms = new PaxosMessage.Terms(0, 0, new PurgeHistory(List.of(), token));
         this.survey = new Survey(context, terms, new WantedRows(null, 0), List.of());
         task.survey = survey;
@@ -32,6 +33,7 @@ final class TokenRaise implements GroupTask.Work {
         List<NodeId> missing = context.safeguards.has(Safeguard.RAISE_AT_ALL_REPLICAS)
                 ? context.all().stream().filter(node -> !survey.has(node)).toList()
                 : List.of();
+        // Wait for every reachable replica. Unreachable ones are not awaited.
         if (survey.hasMajority() && missing.stream().noneMatch(context::isReachable)) {
             task.answer(missing.isEmpty() ? Replies.OK : Replies.NULL);
         }

@@ -21,11 +21,10 @@ final class Leader implements Role {
     static final class Progress {
 
         final NodeId node;
-        /// The highest index that the follower has synced and that matches the leader's log. Raft calls it
-        /// `matchIndex`.
+        /// The highest index that the follower has synced and that matches the leader's log.
         long matched;
-        /// Like `matched`, but based only on acknowledgements in the current epoch. Only this index counts towards a
-        /// majority.
+        /// The highest index that the follower has acknowledged in the current epoch. Unlike `matched`, it
+        /// starts at 0 in each epoch. Only this index counts towards a majority.
         long held;
 
         /// The index of the next entry to send to the follower. Raft calls it `nextIndex`.
@@ -59,6 +58,7 @@ final class Leader implements Role {
         /// Returns whether an entry that the follower reports as missing may still be in flight, overtaken by a later
         /// message. The leader need not resend such an entry yet.
         boolean mayBeInFlight(long index, RaftSettings settings, RaftStep step) {
+            // The entry has never been sent in this term, so it cannot be in flight.
             if (index < sentFrom) {
                 sentFrom = index;
                 return false;
@@ -188,6 +188,7 @@ final class Leader implements Role {
     /// cheaper than sorting.
     private long reachedByMajority(long own, ToLongFunction<Progress> reached) {
         long greatest = 0;
+        // The extra iteration stands for the leader itself.
         for (int i = 0; i <= followers.length; i++) {
             long number = i == followers.length ? own : reached.applyAsLong(followers[i]);
             if (number > greatest && isReachedByMajority(number, own, reached)) {
@@ -198,6 +199,7 @@ final class Leader implements Role {
     }
 
     private boolean isReachedByMajority(long number, long own, ToLongFunction<Progress> reached) {
+        // While the group is moving, a plain count would include the wrong replicas.
         if (replicas.joining() != null || replicas.isJoint()) {
             return replicas.isMajority(node -> {
                 Progress follower = follower(node);

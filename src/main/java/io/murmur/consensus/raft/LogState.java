@@ -52,6 +52,7 @@ public final class LogState {
             case RaftRecord.Entries(var added) -> added.forEach(this::put);
             case RaftRecord.SnapshotInstalled(var index, var indexTerm, var suspensions) -> {
                 hasGap = false;
+                // This snapshot is older than the latest suspension, so it must not end that suspension.
                 if (suspensions < membership.suspensions()) {
                     return;
                 }
@@ -87,6 +88,7 @@ public final class LogState {
         if (from <= entries.lastIndex()) {
             entries.truncateFrom(from);
         }
+        // Terms never decrease along a log, so an entry with an older term comes from a deposed leader.
         isReplaced = entry.term() < entries.lastTerm() || (isReplaced && entry.index() > entries.lastIndex() + 1);
         boolean isNew = entry.index() == from && !(isReplaced && safeguards.has(Safeguard.REPLAY_NO_OLDER_TERM));
         hasGap = isNew && from > entries.lastIndex() + 1;

@@ -40,6 +40,7 @@ public final class RaftFormat {
             case RaftMessage.AskVote(var term, var lastIndex, var lastTerm, var isPreVote) ->
                 out.u8(ASK_VOTE).varint(term).varint(lastIndex).varint(lastTerm).u8(isPreVote ? 1 : 0);
             case RaftMessage.Vote(var term, var isGranted, var isPreVote, var isProvisional) ->
+                // The flag bits are 1 for a granted vote, 2 for a pre-vote and 4 for a provisional vote.
                 out.u8(VOTE).varint(term).u8((isGranted ? 1 : 0) | (isPreVote ? 2 : 0) | (isProvisional ? 4 : 0));
             case RaftMessage.Append append -> {
                 out.u8(APPEND)
@@ -144,6 +145,7 @@ public final class RaftFormat {
     }
 
     private static List<LogEntry> readEntries(long first, BytesReader in) {
+        // Each entry takes at least one byte, so the remaining bytes limit a valid count.
         int count = in.count(in.remaining());
         LogEntry[] entries = new LogEntry[count];
         for (int i = 0; i < count; i++) {

@@ -34,10 +34,11 @@ public sealed interface RaftRecord {
     ///     again
     record Suspended(long count) implements RaftRecord {}
 
-    /// Records that a suspended replica has become the leader, and is a member again. This is possible only after an
-    /// operator has declared that no other replica has more data, see [RaftReplica#recover].
+    /// Records that a suspended replica has become the leader, and is a member again. This is possible only after
+    /// an operator has declared that no other replica has more data, see [RaftReplica#recover].
     ///
-    /// @param suspensions the number of times that the replica had been suspended, as in [SnapshotInstalled]
+    /// @param suspensions the number of times that the replica had been suspended. It keeps a replay of this record
+    ///     from ending a later suspension
     record Reinstated(long suspensions) implements RaftRecord {}
 
     /// Records that the replica requests a snapshot during a recovery, possibly before the leader of `term` has

@@ -96,6 +96,7 @@ public final class RaftReplica {
         this.disk = new SyncMarks(entries.lastIndex());
         this.commitIndex = entries.baseIndex();
         if (self.equals(state.vote()) && !settings.safeguards().has(Safeguard.FOLLOW_AFTER_RESTART)) {
+            // Deliberately unsafe. Only tests that switch the safeguard off resume as the leader.
             role = new Leader(self, this.replicas, entries.lastIndex() + 1, Long.MAX_VALUE);
         }
     }
@@ -328,6 +329,7 @@ public final class RaftReplica {
         } else if (isNewEpoch) {
             becomeFollower(null, step);
         }
+        // Handle the messages that arrived before this epoch did. Those of still later epochs are buffered again.
         List<FutureMessage> kept = List.copyOf(futureMessages);
         futureMessages.clear();
         kept.forEach(one -> receive(one.from(), one.message(), step));
@@ -689,6 +691,7 @@ public final class RaftReplica {
         role = new Leader(
                 self, replicas, entries.lastIndex() + 1, step.now().nanosAfterMillis(settings.electionTimeoutMillis()));
         step.roleChanged(RaftRole.LEADER, state.term());
+        // The no-op entry lets this leader commit the entries of earlier terms.
         append(Value.EMPTY, step);
         flush(step);
     }
@@ -926,6 +929,7 @@ public final class RaftReplica {
 
     /// Records a follower's acknowledgement, advances the commit index, and sends the follower its next entries.
     private void advanceFollower(Leader leading, Leader.Progress follower, RaftMessage.Appended reply, RaftStep step) {
+        // An acknowledgement of new entries ends a pause.
         follower.isPaused &= reply.index() <= follower.matched;
         follower.matched = Math.max(follower.matched, reply.index());
         follower.held = Math.max(follower.held, reply.index());
@@ -988,6 +992,7 @@ public final class RaftReplica {
         }
         Role.Follower following = following(from, step);
         following.probedNanos = Role.Follower.NEVER;
+        // A learner accepts no entries. It only records who leads, so that it can request a snapshot.
         if (!state.isMember()) {
             return;
         }

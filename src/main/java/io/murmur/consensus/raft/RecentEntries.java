@@ -90,6 +90,7 @@ final class RecentEntries {
     /// Discards the entries up to `index`, except for a tail that other replicas may need. The tail contains only
     /// entries after `heldByAll`, and at most `bytesMax` bytes.
     void compact(long index, long heldByAll, long bytesMax) {
+        // Walk back from `index` for as long as the entries are worth keeping.
         long last = index;
         long bytes = 0;
         while (last > Math.max(heldByAll, baseIndex)) {

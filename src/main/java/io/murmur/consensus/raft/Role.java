@@ -52,7 +52,8 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         final long untilNanos;
         final TreeSet<NodeId> votes = new TreeSet<>();
 
-        /// The subset of `votes` that is [provisional][RaftMessage.Vote].
+        /// The subset of `votes` that is *provisional*: a recovery is still filling the logs of these voters,
+        /// so their votes do not prove that the candidate's log is up to date.
         final TreeSet<NodeId> provisional = new TreeSet<>();
 
         Candidate(boolean isPreVote, long untilNanos) {

@@ -37,12 +37,14 @@ final class SyncMarks {
     /// copies of those no longer count as durable.
     void wroteEntries(long first, long last) {
         index = Math.min(index, first - 1);
+        // When an earlier record is synced, it must not make the replaced entries count as durable.
         unsynced.replaceAll(record -> record.lastIndex() < first ? record : new Written(record.mark(), first - 1));
         unsynced.add(new Written(++written, last));
     }
 
     /// Records the installation of a snapshot, after which the log restarts at `base`.
     void wroteSnapshot(long base) {
+        // The snapshot replaces the whole log, so nothing is durable until its record has been synced.
         index = 0;
         unsynced.clear();
         unsynced.add(new Written(++written, base));

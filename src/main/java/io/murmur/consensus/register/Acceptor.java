@@ -23,6 +23,7 @@ public record Acceptor(Ballot promised, Accept accepted) {
     /// @param answer the reply, which may be sent only when `stored` is on disk
     public record Step(Acceptor stored, RegisterMessage.Answer answer) {}
 
+    /// Returns the new state and the reply for a request. A ballot before the promised one is refused.
     public Step on(RegisterMessage.Request request, Safeguards safeguards) {
         Ballot ballot = request.ballot();
         if (promised.isAfter(ballot) && safeguards.has(Safeguard.KEEP_PROMISE)) {

@@ -49,6 +49,7 @@ public sealed interface Proposer {
                 boolean isLater = accepted.ballot().isAfter(phase.latest.ballot())
                         && safeguards.has(Safeguard.PROPOSE_LATEST_ACCEPTED);
                 Accept latest = isLater ? accepted : phase.latest;
+                // Setting the acceptor's bit makes a duplicate reply count only once.
                 int answered = phase.answered | 1 << index;
                 Value value = latest.equals(Accept.NOTHING) ? phase.wanted : latest.value();
                 return Integer.bitCount(answered) < majority
@@ -66,6 +67,7 @@ public sealed interface Proposer {
             }
             return afterOther(answer);
         }
+        // The reply belongs to another ballot, or the attempt has already ended.
         return this;
     }
 

@@ -22,8 +22,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One member's part in deciding epochs with Paxos. Every member is a proposer and a learner, and a steward is also
-/// an acceptor. Not thread-safe.
+/// One member's part in deciding *epochs*, the numbered versions of the cluster's configuration, with Paxos. Every
+/// member is a proposer and a learner. A few members, the *stewards*, are also acceptors. Not thread-safe.
 ///
 /// A steward whose disk was lost or rolled back may have forgotten a promise, so it stays *silent*: it does not act
 /// as an acceptor. It resumes when the other stewards have chosen one of its own proposals, because it cannot have
@@ -45,6 +45,7 @@ public final class EpochAgreement {
         private final Value wanted;
         private final List<NodeId> acceptors;
         private final boolean isRecovery;
+        // Starting as preempted makes the first request choose a ballot.
         private Proposer proposer = new Proposer.Preempted(0);
         private long resendNanos;
 
@@ -128,6 +129,8 @@ public final class EpochAgreement {
         return recovery.number() > formed.stewards().recovery();
     }
 
+    /// Returns the acceptors for the epoch that follows a recovery: as many surviving nodes as there were stewards,
+    /// with the surviving stewards first.
     private List<NodeId> acceptorsAfter(Recovery recovery) {
         List<NodeId> stewards = formed.stewards().nodes();
         return formed.nodes().stream()
@@ -142,6 +145,7 @@ public final class EpochAgreement {
         Invariant.check(next.epoch() == formed.epoch() + 1, "only the next epoch is proposed");
         Recovery recovery = step.recovery();
         boolean isRecovery = isRecovering(recovery);
+        // Setting the lowest bit keeps the number different from 0, the value before any proposal.
         mark = random.nextLong() | 1;
         FormedCluster marked = next.with(new FormedCluster.Stewards(
                 next.stewards().nodes(),
@@ -173,6 +177,8 @@ public final class EpochAgreement {
         }
     }
 
+    /// Sends the request of the current phase to all acceptors. After a preemption, it first starts again with a
+    /// higher ballot.
     private void ask(Attempt current, EpochStep step) {
         if (current.proposer instanceof Proposer.Preempted(var preemptedRound)) {
             round = Math.max(round, preemptedRound) + 1;
@@ -230,6 +236,7 @@ public final class EpochAgreement {
         } else if (current.proposer instanceof Proposer.Accepting && before instanceof Proposer.Preparing) {
             ask(current, step);
         } else if (current.proposer instanceof Proposer.Preempted && !(before instanceof Proposer.Preempted)) {
+            // Retry after a random pause, so that two proposers do not keep preempting each other.
             current.resendNanos = step.now().nanosAfterMillis(random.nextInt(BACK_OFF_MILLIS_MAX));
         }
     }
@@ -263,6 +270,7 @@ public final class EpochAgreement {
         formed = decided;
         step.adopt(decided, isOwn);
         if (isOwn || isRecovered) {
+            // Storing this node's incarnation ends its silence.
             persist(new Promise(self.incarnation(), promise.epoch(), promise.acceptor()), step);
         }
     }

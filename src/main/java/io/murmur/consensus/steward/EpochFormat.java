@@ -16,6 +16,7 @@ import io.murmur.machine.Value;
 public final class EpochFormat {
 
     private static final int PROMISE_FORMAT = 1;
+    // The types of epoch messages.
     private static final int ASK = 1;
     private static final int SAID = 2;
     private static final int DECIDED = 3;
@@ -23,6 +24,7 @@ public final class EpochFormat {
     private static final int JOIN = 5;
     private static final int REJECTED = 6;
     private static final int NAMES_ONLY_ITSELF = 7;
+    // The types of the Paxos messages within them.
     private static final int PREPARE = 1;
     private static final int ACCEPT = 2;
     private static final int PROMISED = 3;

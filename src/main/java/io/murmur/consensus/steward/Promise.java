@@ -2,10 +2,11 @@ package io.murmur.consensus.steward;
 
 import io.murmur.consensus.register.Acceptor;
 
-/// The acceptor state that a steward keeps on disk.
+/// The acceptor state that a steward keeps on disk. A *steward* is one of the nodes that decide the cluster's next
+/// epoch.
 ///
-/// @param incarnation the incarnation of the data directory that is known to have forgotten no promise. If the node
-///     has another incarnation, it does not act as an acceptor
+/// @param incarnation the incarnation (the random id of a data directory's history) for which no promise is known to
+///     be lost. If the node has another incarnation, it does not act as an acceptor
 /// @param epoch the epoch that the register of `acceptor` decides
 public record Promise(long incarnation, long epoch, Acceptor acceptor) {
 

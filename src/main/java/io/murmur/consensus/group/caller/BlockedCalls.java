@@ -120,6 +120,8 @@ public final class BlockedCalls {
             step.answer(id, reply, served);
             return;
         }
+        // The elements are those that `replyTo` writes: the marker, the timeout, and then the next attempt's
+        // arguments.
         command.timeoutMillis = ((Reply.Int) parts.get(1)).value();
         command.request = command.request.with(new GroupOperation.Command(Request.ofBytes(
                 parts.stream().skip(2).map(part -> ((Reply.Bulk) part).bytes()).toArray(byte[][]::new))));
@@ -152,6 +154,7 @@ public final class BlockedCalls {
         if (!waiting.isEmpty() && step.now().hasReached(nextCheckNanos)) {
             nextCheckNanos = step.now().nanosAfterMillis(CHECK_INTERVAL_MILLIS);
             for (Waiting command : List.copyOf(waiting.values())) {
+                // A new leader does not know the waiting clients, so they must register with another attempt.
                 command.isWoken |=
                         command.served != null && !command.served.leader().equals(leader);
                 advance(command, step);
@@ -166,6 +169,7 @@ public final class BlockedCalls {
         long waitedMillis = (step.now().nanos() - command.sinceNanos) / NANOS_PER_MILLI;
         boolean hasTimedOut = command.timeoutMillis > 0 && waitedMillis >= command.timeoutMillis;
         if (served == null) {
+            // An attempt is in flight, so the command must not time out now. Only tests switch this safeguard off.
             if (hasTimedOut && !safeguards.has(Safeguard.END_WAIT_BETWEEN_ATTEMPTS)) {
                 end(id);
                 step.answer(id, Replies.NULL_ARRAY, new Served(new NodeId(0), 0));

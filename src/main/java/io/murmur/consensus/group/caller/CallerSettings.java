@@ -6,7 +6,7 @@ import io.murmur.machine.Safeguards;
 ///
 /// @param retryDelayMillis the delay before the caller resends commands that no replica could execute
 /// @param silenceTimeoutMillis how long the caller waits for a silent leader before it asks the other replicas
-/// @param busyMillisMax the most by which a command's timeout is extended while the leader is busy
+/// @param busyMillisMax the maximum time by which a command's timeout is extended while the leader is busy
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record CallerSettings(int retryDelayMillis, int silenceTimeoutMillis, int busyMillisMax, Safeguards safeguards) {
 

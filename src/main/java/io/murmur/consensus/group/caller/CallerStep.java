@@ -27,7 +27,8 @@ public interface CallerStep {
     /// Returns whether this node has recently received a message from `node`.
     boolean isReachable(NodeId node);
 
-    /// Returns whether replies from `node` are late because that node or this one is busy with other commands.
+    /// Returns whether replies from `node` are expected to be late, because that node or this one is busy with
+    /// other commands.
     default boolean isDelayed(NodeId node) {
         return false;
     }

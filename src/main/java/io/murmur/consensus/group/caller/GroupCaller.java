@@ -105,7 +105,8 @@ public final class GroupCaller implements Requester {
     /// if the leader replies to other commands.
     private static final int LOST_AFTER_TIMEOUTS = 3;
 
-    /// The most by which a new start number exceeds the required minimum. The offset comes from the old start number,
+    /// The maximum amount by which a new start number exceeds the required minimum. A *start number* tells the
+    /// processes of one node apart, and grows with each restart. The offset is derived from the old start number,
     /// so that two processes of a node choose different numbers.
     private static final long START_SPREAD = 1 << 20;
 
@@ -222,6 +223,8 @@ public final class GroupCaller implements Requester {
                 target,
                 new Submit(
                         new AttemptId(self, command.number, command.attempt),
+                        // The next two arguments are the floor, and the number of the connection's previous command
+                        // (0 if none).
                         oldest().number,
                         command.previous == null ? 0 : command.previous.number,
                         mustBeLogged(command),
@@ -338,6 +341,7 @@ public final class GroupCaller implements Requester {
     /// that is older than all remembered ones is dropped.
     private void deliver(GroupMessage.Announced entry, CallerStep step) {
         EntryId id = new EntryId(entry.term(), entry.index());
+        // If the set overflows and evicts this very entry, the entry is too old to tell whether it is a duplicate.
         boolean isNew = announced.add(id)
                 && (announced.size() <= ANNOUNCED_MAX
                         || !announced.removeFirst().equals(id));
@@ -483,6 +487,8 @@ public final class GroupCaller implements Requester {
         }
     }
 
+    /// Returns whether a command has timed out. While the leader is busy, the timeout is extended by up to
+    /// `busyMillisMax`.
     private boolean isOverdue(OpenCommand command, CallerStep step) {
         long now = step.now().nanos();
         long waited = Math.min(now - command.sinceNanos, now - progressNanos);
@@ -498,6 +504,7 @@ public final class GroupCaller implements Requester {
         blocked.end(command.request.id());
         if (command.request.id() != RELEASE.id()) {
             boolean mayHaveRun = command.mayHaveRun || command.isSent;
+            // The abandoned command may still be in flight. Logging the next commands makes the leader reject it.
             mustLogThrough = mayHaveRun ? lastNumber : mustLogThrough;
             step.giveUp(command.request.id(), mayHaveRun);
         }

@@ -4,8 +4,9 @@ import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// The client's side of a group: sends the commands of a node's clients to the group's replicas, and resends them
-/// until they get a reply or time out. Each protocol has its own implementation. [GroupCaller] is the one for Raft.
+/// The interface of a *caller*, the client's side of a group. A caller sends the commands of a node's clients to the
+/// group's replicas, and resends them until they get a reply or time out. Each protocol has its own implementation.
+/// [GroupCaller] is the one for Raft.
 public interface Requester {
 
     /// Sends a client's request. The reply or the timeout is reported through a later [CallerStep].

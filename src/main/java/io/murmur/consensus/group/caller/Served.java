@@ -47,6 +47,7 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
     Served withNetworkTime(long elapsedNanos, long roundTripNanos) {
         long atLeader = Math.min(nanos, elapsedNanos);
         long ran = Math.min(ranNanos, atLeader);
+        // The excess is taken from the queueing time, because that is the part that the leader has estimated.
         long queued = Math.max(0, queuedNanos - (nanos - atLeader));
         return new Served(leader, atLeader, queued, ran, Math.max(0, roundTripNanos - atLeader));
     }

@@ -35,6 +35,7 @@ final class DeletedKeys {
             Deleted oldest = inOrder.remove();
             forgottenIndex = oldest.index();
             Long known = lastDeletion.get(oldest.key());
+            // Keep the key if it has been deleted again since the evicted deletion.
             if (known != null && known == oldest.index()) {
                 lastDeletion.remove(oldest.key());
             }

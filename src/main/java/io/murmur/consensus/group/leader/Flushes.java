@@ -135,6 +135,7 @@ final class Flushes {
         return Reply.number(token);
     }
 
+    /// Blocks new transactions across groups, and waits for the open ones that use the flushed databases.
     private Reply hold(Flush flush, Now now) {
         if (!flush.isHolding && flush.oldIndex == UNMARKED) {
             flush.isHolding = true;
@@ -148,6 +149,7 @@ final class Flushes {
         return Replies.OK;
     }
 
+    /// Marks all rows up to `lastIndex` as old, and admits transactions again. A repeated step changes nothing.
     private static Reply mark(Flush flush, long lastIndex, Now now) {
         if (flush.oldIndex == UNMARKED) {
             flush.oldIndex = lastIndex;
@@ -176,7 +178,7 @@ final class Flushes {
             }
         }
         // Several keys can have the same hash. If this page deleted a key, the next page therefore starts at the last
-        // hash again.
+        // hash again. Hashes are unsigned, so -1 is the highest hash and ends the flush.
         if (deleted > 0 || (!page.isEmpty() && lastHash != -1)) {
             return Reply.array(Reply.number(deleted), Reply.number(deleted > 0 ? lastHash : lastHash + 1));
         }

@@ -20,7 +20,8 @@ final class HeldCommands {
     /// A command that has arrived at the leader.
     ///
     /// @param arrivedNanos the time of its arrival at this node
-    /// @param sequence the value of `LockTable.sequence` at its arrival
+    /// @param sequence the value of `LockTable.sequence` at its arrival. It tells which transactions were prepared
+    ///     before the command arrived
     record Arrived(Submit submit, long arrivedNanos, long sequence) {}
 
     /// The reason why a command has to wait.
@@ -108,6 +109,7 @@ final class HeldCommands {
     ///
     /// @param persists tests whether an obstacle still exists
     void resume(GroupStep step, Predicate<Obstacle> persists, Runner runner) {
+        // Visit each queue at most once, although unfinished queues are added again at the end.
         for (int left = queues.size(); left > 0 && step.hasRoom(); left--) {
             ConnectionQueue queue = queues.remove();
             if (queue.obstacle == null || !persists.test(queue.obstacle)) {

@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 /// instance. Not thread-safe.
 ///
 /// The *version* of an existing key is the log index of its last change. An absent key has the negative version `-1 -
-/// index`, where `index` is a committed log index at which the key was absent.
+/// index`, where `index` is a committed log index at which the key was absent. For example, a key that was absent at
+/// index 7 has version -8.
 final class KeyVersions {
 
     /// The log index that stands for a key without a row.
@@ -59,6 +60,7 @@ final class KeyVersions {
                 .toList();
         // The lookups delete expired keys now, so that their deletion does not count as a change after the WATCH.
         watched.forEach(keys::has);
+        // With the safeguard, this is the committed index. Tests without it use an index that may be uncommitted.
         long index =
                 Math.max(committed.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
         return new Reply.Array(watched.stream()

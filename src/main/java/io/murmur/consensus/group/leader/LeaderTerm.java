@@ -449,8 +449,9 @@ public final class LeaderTerm {
         step.send(id.caller().node(), new Declined(id, false, raft.leader()));
     }
 
-    /// Drops a command that is below its caller's floor, or whose node has used a higher start number. In the second
-    /// case the sender is told that number, because it may be a newer process that has chosen its own too low.
+    /// Drops a command that is below its caller's floor, or whose node has used a higher *start number*, the number
+    /// that tells a node's processes apart. In the second case the sender is told that number, because it may be a
+    /// newer process that has chosen its own too low.
     private void dropObsolete(AttemptId id, GroupStep step) {
         long latestStart = loggedReplies.startOf(id.caller().node());
         if (latestStart > id.caller().start()) {
@@ -636,6 +637,7 @@ public final class LeaderTerm {
         workspace.changes().forEach((key, item) -> {
             int sizeBefore = batchChanges.size();
             batchChanges.put(key, item);
+            // The map has grown only if this is the batch's first change of the key.
             writers.note(key, writer, batchChanges.size() > sizeBefore);
             uncommittedItems.put(key, new UncommittedItem(item, index));
             waitQueues.note(key);
@@ -914,6 +916,7 @@ public final class LeaderTerm {
     /// until that index is committed. An uncommitted index must not reach the caller, because the next leader could
     /// use it for other changes.
     private long indexToAwait(Workspace workspace) {
+        // A command with changes depends on the open batch, whose index follows the last one in the log.
         readIndex = workspace.changes().isEmpty() ? Math.max(readIndex, versions.baseIndex()) : raft.lastIndex() + 1;
         return readIndex;
     }
@@ -1008,6 +1011,7 @@ public final class LeaderTerm {
             for (KeyedRow stored : rows.after(new WantedRows(key, limit, databases))) {
                 page.put(stored.key(), stored.row().item());
             }
+            // Overlay the uncommitted changes that fall into the key range of this page.
             Key last = page.isEmpty() ? null : page.lastKey();
             for (Key changed : uncommittedItems.keySet()) {
                 if (changed.isIn(databases)

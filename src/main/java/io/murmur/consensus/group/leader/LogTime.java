@@ -10,8 +10,8 @@ import io.murmur.engine.keyspace.CommandEnvironment;
 /// key: before a client learns that a key has expired, a log entry deletes the key.
 public final class LogTime {
 
-    /// The most by which the logged time may be ahead of the clocks. Up to this difference, the group's time pauses
-    /// until the clocks have caught up.
+    /// The maximum amount by which the logged time may be ahead of the clocks. Up to this difference, the group's
+    /// time pauses until the clocks have caught up.
     static final long AHEAD_MILLIS_MAX = 2_000;
 
     private LogTime() {}

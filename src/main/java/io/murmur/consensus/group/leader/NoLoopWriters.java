@@ -22,10 +22,12 @@ final class NoLoopWriters {
         if (isFirst && writer != 0) {
             openBatch.put(key, writer);
         } else if (!isFirst && !openBatch.isEmpty() && openBatch.getOrDefault(key, writer) != writer) {
+            // A second connection has changed the key, so the first one needs an invalidation after all.
             openBatch.remove(key);
         }
     }
 
+    /// Assigns the writers of the open batch to the log entry at `index`.
     void endBatch(long index) {
         if (!openBatch.isEmpty()) {
             uncommitted.put(index, openBatch);

@@ -122,6 +122,8 @@ final class PendingReplies {
         while (isDue(queue.peek(), waitsForCommit)) {
             Pending pending = queue.remove();
             long total = nanos - pending.arrivedNanos;
+            // The wait for the majority lasts at least as long as the local sync, but cannot have begun before the
+            // batch was sent.
             long majority = Math.min(Math.max(syncNanos, dueNanos - pending.sentNanos), nanos - pending.sentNanos);
             long queued = total - pending.ranNanos - majority;
             step.send(

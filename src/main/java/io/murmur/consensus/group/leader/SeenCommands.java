@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 ///   connection changes data, the leader logs these replies with it. Otherwise a retry of the earlier command could
 ///   be executed after the later one.
 /// - It adds up the size of the replies that each caller has not confirmed yet, for flow control.
+///
+/// A *caller* is one process of a client's node. Its *start number* grows with each restart of the node. Its *floor*
+/// is the lowest command number for which it still awaits a reply.
 public final class SeenCommands {
 
     /// The state of one command.
@@ -44,12 +47,12 @@ public final class SeenCommands {
         }
     }
 
-    /// The commands of the latest process of one node.
+    /// The commands of one node's latest caller.
     private static final class CallerState {
         private final OpenCommands<Seen> commands;
         /// The total size of the replies to `commands`.
         private long replyBytes;
-        /// The highest start number among the processes that this one has replaced, or 0 if there were none.
+        /// The highest start number among the callers that this one has replaced, or 0 if there were none.
         private final long replacedStart;
 
         private CallerState(Caller caller, long replacedStart) {
@@ -75,6 +78,7 @@ public final class SeenCommands {
         AttemptId attemptId = submit.attemptId();
         CallerState process = processes.get(attemptId.caller().node());
         if (process == null || process.commands.start < attemptId.caller().start()) {
+            // A higher start number means that the node has restarted, so its earlier commands can be forgotten.
             process = new CallerState(attemptId.caller(), process == null ? 0 : process.commands.start);
             processes.put(attemptId.caller().node(), process);
         }
@@ -100,6 +104,8 @@ public final class SeenCommands {
     public GroupMessage.@Nullable Outdated outdated(AttemptId attemptId) {
         CallerState process = processes.get(attemptId.caller().node());
         long start = attemptId.caller().start();
+        // The second argument says whether the command may have run, which is possible if its caller was once
+        // accepted here.
         return process == null || process.commands.start <= start
                 ? null
                 : new GroupMessage.Outdated(attemptId, start <= process.replacedStart, process.commands.start);

@@ -98,6 +98,7 @@ public final class WaitQueues {
         Offer offer = woken.remove(waiterId);
         if (offer != null && offer.pending().remove(waiterId) && offer.pending().isEmpty()) {
             offered.remove(offer.key());
+            // All woken clients have retried, so check whether the key can serve further clients.
             note(offer.key());
         }
         Waiting before = byWaiterId.get(waiterId);
@@ -107,6 +108,7 @@ public final class WaitQueues {
         if (blocked != null) {
             long leftMillis =
                     blocked.timeoutMillis() == 0 ? Long.MAX_VALUE : blocked.timeoutMillis() - waiter.waitedMillis();
+            // Keep the original start time, so that a retry does not lose its place in the queue.
             long sinceNanos =
                     before != null ? before.sinceNanos() : now.nanos() - waiter.waitedMillis() * NANOS_PER_MILLI;
             add(new Waiting(
@@ -163,6 +165,7 @@ public final class WaitQueues {
             remove(byExpiry.first());
         }
         for (Key key = changed.pollFirst(); key != null; key = changed.pollFirst()) {
+            // The dry runs share one workspace, so each client sees what the clients before it have consumed.
             Workspace shared = dryRuns.apply(key);
             wake(key, () -> shared, now, sender);
         }
@@ -172,6 +175,7 @@ public final class WaitQueues {
                     .toList()) {
                 offered.remove(late.key());
                 late.pending().forEach(woken::remove);
+                // The woken clients may be gone. Separate workspaces wake every client that could succeed on its own.
                 wake(late.key(), () -> dryRuns.apply(late.key()), now, sender);
             }
         }
@@ -193,6 +197,7 @@ public final class WaitQueues {
         try {
             for (Waiting waiting : queue) {
                 Workspace keys = dryRuns.get();
+                // Add the client before its command runs, so that it is also woken if the command throws.
                 served.add(waiting);
                 engine.run(waiting.blocked().again(), keys, waiting.client());
                 boolean blocks = keys.takeBlocked() != null;
@@ -200,6 +205,7 @@ public final class WaitQueues {
                     served.removeLast();
                 }
                 if (blocks && !keys.has(key)) {
+                    // The key is used up, so the remaining clients would block too.
                     break;
                 }
             }

@@ -128,6 +128,7 @@ public final class LockTable {
         lastIndex = index;
         int slot = HiddenKeys.slotOf(key);
         if (slot < 0) {
+            // A row without a slot holds the highest transaction number that the group refuses from one coordinator.
             refused.put(key, Pages.numberIn(item));
             return;
         }
@@ -305,6 +306,8 @@ public final class LockTable {
             if (isReachable && checks >= firstReport && checks % REPORT_CHECKS == 0) {
                 step.send(coordinator, inDoubt);
             }
+            // Report to this node on every second check, so that it can recover the transaction without the
+            // coordinator.
             if ((!isReachable || checks > OVERDUE_CHECKS) && checks % 2 == 1 && !coordinator.equals(self)) {
                 step.send(self, inDoubt);
             }

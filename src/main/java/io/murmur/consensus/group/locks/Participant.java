@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each step is an ordinary command of the group. It takes effect once, and its reply waits until everything that it
 /// has read is committed. This class keeps no state of its own. It stores the locks and prepared changes of a
-/// transaction in a hidden row ([Participation]), which [LockTable] indexes.
+/// transaction in a row that clients cannot see ([Participation]), which [LockTable] indexes.
 ///
-/// A step works with two workspaces. The changes in `logged` go into the next log entry. The transaction's commands
-/// run in a separate [Trial], whose changes are stored in the hidden row and applied only on commit.
+/// A step works with two workspaces. The changes in `loggedWorkspace` go into the next log entry. The transaction's
+/// commands run in a separate [DryRun], whose changes are stored in the transaction's row and applied only on commit.
 public final class Participant {
 
     /// The size up to which the reply to a lock step includes the pages of a collection. This saves a round trip.
@@ -143,6 +143,7 @@ public final class Participant {
         if (conflicts(step.header(), keys, step.waits())) {
             return TransactionStep.CONFLICT;
         } else if (!(results instanceof Reply.Array)) {
+            // A watched key has changed, or the commands have failed. Take no locks.
             return results;
         } else if (step.deadlineMillis() == TransactionStep.UNTIMED) {
             vote(step.header(), keys, changesOf(trial), logged);
@@ -156,6 +157,7 @@ public final class Participant {
             vote(step.header(), keys, changesOf(trial), logged);
             return new TimedVote(now, validUntil, results).asReply();
         }
+        // The results may depend on the time. Only lock the keys, and wait for a `PrepareAt` with the chosen time.
         store(new Participation(step.header(), Participation.State.LOCKED, keys, StagedChanges.NONE), logged);
         return new TimedVote(now, validUntil, Replies.NULL).asReply();
     }
@@ -241,6 +243,7 @@ public final class Participant {
     private Reply lock(TransactionStep.Lock step, Workspace logged, Leader leader) {
         Trial trial = leader.open(logged.wallMillis());
         Workspace keys = trial.keys();
+        // A transaction without commands only checks the watched keys.
         Reply watched = leader.execute(new GroupOperation.Transaction(List.of(), step.watched()), keys);
         Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
         for (Key key : step.keys()) {
@@ -260,6 +263,7 @@ public final class Participant {
         // Delete the keys that were found expired now, whether or not the transaction commits.
         logged.adopt(keys.changes(), keys.notices());
         if (step.writes()) {
+            // Reserve page numbers now, so that the coordinator can create pages without asking this group again.
             long last = new Pages(logged, HiddenKeys.LAST_PAGE).allocateNumbers(TransactionStep.PAGE_NUMBERS);
             rows.put(HiddenKeys.LAST_PAGE, Pages.counterAt(last));
         }
@@ -340,6 +344,7 @@ public final class Participant {
     /// Replies with the state of a transaction. Aborts the transaction if the group has not voted yet.
     private Reply inquire(TransactionId id, Workspace logged) {
         Participation part = locks.find(id);
+        // An unknown transaction is aborted like a locked one, so that a late prepare step is refused.
         return switch (part == null ? Participation.State.LOCKED : part.state()) {
             case LOCKED -> abort(id, logged);
             case PREPARED -> TransactionStep.PREPARED;

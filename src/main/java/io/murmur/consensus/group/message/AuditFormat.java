@@ -114,6 +114,7 @@ final class AuditFormat {
     }
 
     private static HeldRow readHeld(BytesReader in) {
+        // Index 0 stands for an absent key, and no further fields follow.
         long index = in.varint();
         return index == 0
                 ? HeldRow.NONE

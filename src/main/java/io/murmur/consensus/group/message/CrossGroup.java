@@ -67,6 +67,7 @@ public record CrossGroup(
         all.addFirst(new KeyedCommand(sequenced.opening(), List.of()));
         Map<Key, GroupId> extendedGroups = new LinkedHashMap<>(groupByKey);
         extendedGroups.put(sequenced.row(), group);
+        // The copy is never read-only, because it stores its reply.
         return new CrossGroup(protocol, all, isExec, watched, extendedGroups, false, awaitsCommit);
     }
 

@@ -3,8 +3,9 @@ package io.murmur.consensus.group.message;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.resp.Request;
 
-/// The steps with which a backup takes and reads a consistent cut of a group. The backup sends them to the group's
-/// leader as `KV.CUT step id argument...`, where `id` identifies the cut. `Cuts` executes them.
+/// The steps with which a backup takes and reads a *consistent cut*: a frozen state of all groups that contains each
+/// transaction completely or not at all. The backup sends them to each group's leader as `KV.CUT step id
+/// argument...`, where `id` identifies the cut. `Cuts` executes them.
 public enum CutStep {
     /// Waits until the prepared two-phase transactions have ended, because their clients may already have a reply.
     DRAIN,
@@ -24,7 +25,7 @@ public enum CutStep {
     PAGE,
     /// Replies with the rows of the keys in the argument, from the first key on, as many as fit into one page.
     ROWS,
-    /// Works like [#PAGE], but reads the rows that hold the fences of keys.
+    /// Reads a page of the rows that hold the fences of keys, with the same argument and reply as [#PAGE].
     FENCES,
     /// Releases the frozen rows.
     END;
@@ -35,6 +36,7 @@ public enum CutStep {
     /// The error code with which a leader reports that it does not have the cut. The backup then takes a new cut.
     public static final String LOST = "CUTLOST";
 
+    /// Returns the step that a `KV.CUT` command names.
     public static CutStep of(Request command) {
         for (CutStep step : values()) {
             if (command.is(1, step.name())) {

@@ -5,7 +5,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 
 /// One step of `FLUSHDB` or `FLUSHALL`, which `Flushes` executes at the leader of a group. Nodes send it as
-/// `KV.FLUSHSTEP kind token argument`. Clients cannot send this command.
+/// `KV.FLUSHSTEP kind token argument`, for example `KV.FLUSHSTEP PAGE 8817 0`. Clients cannot send this command.
 ///
 /// @param token identifies the flush. It is the leader's reply to [Kind#BEGIN]
 /// @param argument a number whose meaning depends on `kind`

@@ -10,11 +10,13 @@ import java.util.Set;
 
 /// The reply of a group to [CutStep#FREEZE]. It describes the group at the moment at which a backup froze its rows.
 ///
-/// @param mark the group's reply to the [CutStep#HOLD] that was in effect until the freeze
+/// @param mark the random number with which the group replied to [CutStep#HOLD]. It shows that this hold lasted until
+///     the freeze
 /// @param wallMillis the group's time, which decides which keys have expired
 /// @param lastToken the last fencing token that the group has issued, or 0
 /// @param prepared the transactions that the group has prepared, but not yet committed or aborted
-/// @param committed the transactions that the group has committed as their home group, and still remembers
+/// @param committed the transactions that the group has committed and still remembers. Only a transaction's home
+///     group, which stores the decision, lists it here
 public record FrozenGroup(
         long mark, long wallMillis, long lastToken, List<TransactionId> prepared, List<TransactionId> committed) {
 

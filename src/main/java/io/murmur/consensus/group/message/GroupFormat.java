@@ -123,6 +123,7 @@ public final class GroupFormat {
         GroupMessage.Waiter waiter = submit.waiter();
         boolean hasUser = !client.userRules().isEmpty();
         writeHeader(SUBMIT, submit.attemptId(), out);
+        // The floor is written as its distance from the command's number, which makes a shorter varint.
         out.varint(submit.attemptId().number() - submit.floor()).varint(submit.after());
         out.u8((submit.mayHaveRun() ? MAY_HAVE_RUN : 0)
                 | (submit.operation() instanceof GroupOperation.Transaction ? IS_TRANSACTION : 0)
@@ -214,6 +215,7 @@ public final class GroupFormat {
         long previous = in.varint();
         Range range = in.u8() == 0 ? null : readRange(in);
         SortedMap<Key, @Nullable Row> changes = new TreeMap<>();
+        // Each element takes at least one byte, so the remaining bytes limit a valid count.
         int count = in.count(in.remaining());
         for (int i = 0; i < count; i++) {
             Key key = Key.ofOwned(in.bytes());
@@ -275,6 +277,7 @@ public final class GroupFormat {
         return switch (kind) {
             case SUBMIT -> readSubmit(attemptId, in);
             case ANSWERED ->
+                // Real attempts start at 1. Attempt 0 marks an `Outdated`.
                 attemptId.attempt() == 0
                         ? readOutdated(attemptId, in)
                         : new Answered(attemptId, ReplyFormat.read(in), in.varint());

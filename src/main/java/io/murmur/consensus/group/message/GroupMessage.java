@@ -101,8 +101,9 @@ public sealed interface GroupMessage extends Message {
             boolean mayHaveRun,
             @Nullable NodeId leader) implements ToCaller {}
 
-    /// Refuses a command because an earlier process of the caller's node had a higher start number. This happens if
-    /// the clocks were ahead when that process started, and the node has lost its disk since.
+    /// Refuses a command because an earlier process of the caller's node had a higher *start number*, which should
+    /// grow with each restart. This happens if the clocks were ahead when that process started, and the node has
+    /// lost its disk since.
     ///
     /// @param mayHaveRun whether a duplicate of this attempt may have been executed
     /// @param start the start number that the caller must exceed

@@ -65,7 +65,8 @@ public sealed interface GroupOperation
         }
     }
 
-    /// A [CutStep] of a backup. Clients cannot send it.
+    /// One step of a backup, such as freezing the rows or reading a page of them (see [CutStep]). Clients cannot
+    /// send it.
     record Cut(Request command) implements GroupOperation {}
 
     /// Returns the commands of the operation. Every operation except a [TransactionStep] is sent between nodes in
@@ -116,6 +117,7 @@ public sealed interface GroupOperation
         }
     }
 
+    /// Recognizes an internal operation by the name and size of its command. Any other command goes to the engine.
     private static GroupOperation ofSingle(Request only) {
         if (only.is(0, "WATCH")) {
             return new Watch(only);

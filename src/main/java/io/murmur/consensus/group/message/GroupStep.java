@@ -7,7 +7,7 @@ import io.murmur.consensus.raft.RaftStep;
 /// with background reads, clocks for latency measurements, and the limits of the shard's batch.
 public interface GroupStep extends RaftStep {
 
-    /// Starts to read rows from disk in the background. `GroupReplica.loaded` is called when they are in memory.
+    /// Starts to read rows from disk in the background. `GroupReplica.onRowsLoaded` follows when they are loaded.
     void load(WantedRows wanted);
 
     /// Returns whether a [#load] of these rows is still in progress.

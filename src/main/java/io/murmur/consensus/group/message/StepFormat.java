@@ -82,6 +82,7 @@ public final class StepFormat {
 
     static TransactionStep read(BytesReader in) {
         int kind = in.u8();
+        // In the timed forms, the time precedes all other fields.
         long millis = kind == TIMED_PREPARE || kind == TIMED_STAGE ? in.i64() : TransactionStep.UNTIMED;
         return switch (kind) {
             case OBSERVE -> new TransactionStep.Observe(readKeys(in));
@@ -140,6 +141,7 @@ public final class StepFormat {
 
     /// Reads a list that [#writeList] has written.
     public static <T> List<T> readList(BytesReader in, Function<BytesReader, T> one) {
+        // Each element takes at least one byte, so the remaining bytes limit a valid count.
         int count = in.count(in.remaining());
         List<T> elements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -11,7 +11,7 @@ import io.murmur.machine.NodeId;
 /// @param coordinator the client's node, which coordinates the transaction
 /// @param lineage a random id of the coordinator's log of two-phase decisions. It changes whenever the coordinator
 ///     may have lost decisions
-/// @param start the start number of the coordinator's process, see `Caller`
+/// @param start the start number of the coordinator's process, which grows with each restart of its node
 /// @param number the sequence number of the attempt within that process
 public record TransactionId(NodeId coordinator, long lineage, long start, long number) {
 

@@ -43,8 +43,9 @@ public sealed interface TransactionStep extends GroupOperation {
     /// also have finished the transaction earlier.
     Reply ABSENT = new Reply.Simple("ABSENT");
 
-    /// The number of page numbers that a [Lock] reserves for the coordinator. It exceeds the number of pages that fit
-    /// into [StagedChanges#BYTES_MAX].
+    /// How many page numbers a [Lock] reserves for the coordinator. Large collections are stored in numbered pages,
+    /// and the coordinator needs numbers for the pages that it creates. The count exceeds the number of pages that
+    /// fit into [StagedChanges#BYTES_MAX].
     long PAGE_NUMBERS = 1 << 18;
 
     /// Stands for a missing time, in the forms of the steps that release `520e5395` understands. Each leader then

@@ -56,10 +56,13 @@ public final class FrozenRows {
                 .forEach(keyedRow -> page.put(keyedRow.key(), keyedRow.row().item()));
         NavigableMap<Key, @Nullable Item> later = after == null ? changes : changes.tailMap(after, false);
         int added = 0;
+        // Overlay the changes within the stored page's key range. After the last stored page, all remaining changes
+        // qualify.
         for (var change : (page.isEmpty() ? later : later.headMap(page.lastKey(), true)).entrySet()) {
             if (change.getKey().isIn(databases)) {
                 page.put(change.getKey(), change.getValue());
                 if (++added == limit) {
+                    // Cut the page here, because the changes to later keys have not been applied to it.
                     return page.headMap(change.getKey(), true);
                 }
             }

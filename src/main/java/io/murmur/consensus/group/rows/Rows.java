@@ -18,7 +18,7 @@ public interface Rows {
     @Nullable
     Row find(Key key);
 
-    /// Works like [#find], but does not wait for a slow disk.
+    /// Returns the row of a key, or null if there is none. Does not wait for a slow disk.
     ///
     /// @throws RowOnDisk if the row is not in memory and the disk is slow
     @Nullable
@@ -29,7 +29,7 @@ public interface Rows {
 
     void put(Key key, Row row);
 
-    /// Works like [#put], for a row that will probably be read again. The row is cached even if it is new.
+    /// Stores a row that will probably be read again. Unlike [#put], this caches the row even if it is new.
     default void putAndCache(Key key, Row row) {
         put(key, row);
     }
@@ -45,7 +45,7 @@ public interface Rows {
     /// last page is empty.
     List<KeyedRow> after(WantedRows page);
 
-    /// Works like [#after], but does not wait for the disk.
+    /// Returns a page of rows in the order of their keys, without waiting for the disk.
     ///
     /// @throws RowOnDisk if the page has to be loaded first
     List<KeyedRow> afterInMemory(WantedRows page);

@@ -12,6 +12,7 @@ public record WantedRows(@Nullable Key key, int limit, int databases) {
 
     /// Describes a page that includes all databases and the hidden rows.
     public WantedRows(@Nullable Key key, int limit) {
+        // In -1 all bits are set, so it selects every database.
         this(key, limit, -1);
     }
 

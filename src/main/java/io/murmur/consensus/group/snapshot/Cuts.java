@@ -56,6 +56,8 @@ public final class Cuts {
 
     /// This group's part of one cut. It delays commits until it is frozen.
     private static final class Cut {
+        /// A random number that identifies this hold. The backup compares it to detect a hold that has expired
+        /// and been renewed.
         private final long mark;
         private long expiryNanos;
         /// The frozen rows, or null before [CutStep#FREEZE].
@@ -133,6 +135,7 @@ public final class Cuts {
                 yield Replies.OK;
             }
             case KEEP -> Replies.OK;
+            // A repeated HOLD returns the mark of the first one.
             case HOLD -> Reply.number((cut == null ? hold(id, keys, now) : cut).mark);
             case FREEZE -> freeze(requireCut(cut), keys.wallMillis(), now);
             case COMMIT -> commit(requireCut(cut), new BytesReader(argument));
@@ -214,6 +217,7 @@ public final class Cuts {
     private static Reply page(Cut cut, @Nullable Key after, int databases) {
         FrozenRows rows = rowsOf(cut);
         BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
+        // No key has expired at the earliest possible time, so this workspace hides nothing.
         Workspace keys = new Workspace(rows::find, Long.MIN_VALUE);
         Key last = null;
         long bytes = 0;
@@ -223,6 +227,7 @@ public final class Cuts {
             last = row.getKey();
             Item item = row.getValue();
             if (item != null) {
+                // The elements of a small collection are sent before its own row.
                 for (var page : new Pages(keys, last).all(item, 1, PAGE_BYTES).entrySet()) {
                     bytes += write(page.getKey(), page.getValue(), out);
                 }
@@ -232,6 +237,7 @@ public final class Cuts {
                 break;
             }
         }
+        // Read as many rows next time as fitted now, or twice as many if the page was not full.
         cut.pageRows = Math.clamp(bytes >= PAGE_BYTES ? used : 2L * used, 1, PAGE_ROWS);
         return last == null ? Replies.NULL : Reply.array(Reply.bulk(last.bytes()), Reply.bulk(out.toByteArray()));
     }

@@ -43,6 +43,8 @@ public final class KeyPages {
         };
     }
 
+    /// Examines up to `rowsMax` rows from `fromHash` on. Lists up to `limit` keys if `isList` is true, and
+    /// otherwise counts the keys of each database.
     private static Reply walk(
             long fromHash, int rowsMax, boolean isList, long limit, int databases, Rows rows, Workspace newest) {
         long[] counts = new long[Key.DATABASES];
@@ -53,6 +55,7 @@ public final class KeyPages {
             int wanted = (int) Math.min(rowsMax - examined, Math.max(limit, PAGE_ROWS_MIN));
             page = rows.afterInMemory(new WantedRows(position, wanted, databases));
             if (page.isEmpty()) {
+                // There are no more rows, so this is the last page and the next hash has no meaning.
                 return answer(0, true, isList, keys, counts);
             }
             for (KeyedRow keyedRow : page) {

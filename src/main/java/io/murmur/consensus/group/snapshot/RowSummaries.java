@@ -77,6 +77,7 @@ public final class RowSummaries {
 
     /// Returns the [Contents] of a group that stores each key and each page of a collection as a row of its own.
     public static Contents plain(Rows rows) {
+        // The row of the key itself has been read already. Only its pages are looked up.
         return (key, row) -> wanted -> {
             Row found = wanted.equals(key) ? row : rows.find(wanted);
             return found == null ? null : found.item();

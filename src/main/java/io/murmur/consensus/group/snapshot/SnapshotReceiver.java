@@ -67,13 +67,13 @@ public final class SnapshotReceiver {
     /// Requests the next page if a request is due. Resends a request at growing intervals, because the page may be
     /// large and slow to arrive.
     ///
-    /// @param since see [AskRows]
+    /// @param since the log index up to which this replica's rows are already complete, or 0 if it may have no rows
     public void tick(NodeId leader, boolean isMember, long since, RaftStep step) {
         if (end == null && step.now().hasReached(nextRequestNanos)) {
             nextRequestNanos = step.now().nanosAfterMillis(resendMillis);
             resendMillis = Math.min(2 * resendMillis, RESEND_MILLIS_MAX);
-            // The leader keeps the requested page for resending. It would be older than any entries that are applied
-            // in the meantime.
+            // The leader keeps the requested page for resending, so that page would be older than any log entries
+            // that are applied in the meantime. The flag is therefore cleared, unless a test disables the safeguard.
             isConsistent &= !safeguards.has(Safeguard.REFUSE_PAGE_BEHIND_LOG);
             step.send(leader, new AskRows(term, isMember, id, since, appliedPage));
         }
@@ -99,6 +99,8 @@ public final class SnapshotReceiver {
         isConsistent = end != null;
         resendMillis = RESEND_MILLIS;
         nextRequestNanos = step.now().nanos();
+        // A page without a range holds only changes. The transfer is then catching up with clients, and must not
+        // pause.
         pauseEndNanos = step.now().nanosAfterMillis(page.range() == null ? 0 : PAUSE_MILLIS_MAX);
     }
 

@@ -87,6 +87,7 @@ public final class SnapshotSender {
         }
 
         private void note(Key key) {
+            // A key that has not been sent yet needs no tracking, because its page will contain the current row.
             if (hasAllKeys || (upTo != null && key.compareTo(upTo) <= 0)) {
                 changed.add(key);
             }
@@ -110,6 +111,7 @@ public final class SnapshotSender {
         Receiver receiver = receivers.get(from);
         boolean mustWait = !ask.isMember() && safeguards.has(Safeguard.FILL_AFTER_MAJORITY);
         if (receiver == null || !receiver.isContinuedBy(ask)) {
+            // The empty entry is the barrier that makes a forgotten vote harmless. See the class comment.
             receiver = new Receiver(ask, mustWait ? raft.append(Value.EMPTY, step) : 0);
             receivers.put(from, receiver);
         }
@@ -205,6 +207,7 @@ public final class SnapshotSender {
         List<KeyedRow> changed = new ArrayList<>();
         List<Key> unchangedKeys = new ArrayList<>();
         for (KeyedRow one : page) {
+            // The replica already has older rows, so their keys are enough.
             if (one.row().index() > since) {
                 changed.add(one);
             } else {

@@ -31,6 +31,7 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
         items.forEach((key, item) -> {
             out.bytes(key.bytes());
             if (item == null) {
+                // A zero byte marks a deleted key. The encoding of an item never starts with it.
                 out.u8(0);
             } else {
                 item.writeTo(out);
@@ -38,6 +39,7 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
         });
         out.varint(results.size());
         results.forEach(result -> result.writeTo(out));
+        // The notices are optional, and are left out if there are none.
         if (!notices.isEmpty()) {
             Notice.write(notices, out);
         }

@@ -27,6 +27,7 @@ public record Checkpoint(
         long wallMillis,
         ResultMemory results) {
 
+    // Flag bits of the stored format.
     private static final int MEMBER = 1;
     private static final int HAS_EARLY_TERM = 2;
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record LockedRows(long wallMillis, Map<Key, @Nullable Item> rows) {
 
     public Reply asReply() {
+        // The encoding of a log entry is reused, because it also holds a time and a map of items.
         return Reply.bulk(
                 new Change(wallMillis, rows, List.of(), List.of()).encoded().bytes());
     }

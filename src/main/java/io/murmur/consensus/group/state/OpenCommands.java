@@ -15,7 +15,7 @@ public final class OpenCommands<V> {
     private static final int CAPACITY_MIN = 4;
 
     final NodeId node;
-    /// The start number of the caller, see [Caller#start].
+    /// The start number of the caller, which tells the processes of one node apart.
     public final long start;
     private long floor;
     private long[] numbers = new long[CAPACITY_MIN];
@@ -69,6 +69,7 @@ public final class OpenCommands<V> {
         }
         int at = search(number);
         if (at < 0) {
+            // For a missing number, the search returns `-1 - insertionPoint`. Make space there.
             at = -1 - at;
             System.arraycopy(numbers, at, numbers, at + 1, end - at);
             System.arraycopy(values, at, values, at + 1, end - at);

@@ -15,6 +15,7 @@ public record Result(Caller caller, long number, long floor, Reply reply) {
 
     void writeTo(BytesWriter out) {
         caller.writeTo(out);
+        // The floor is written as its distance from the number, which makes a shorter varint.
         out.varint(number).varint(number - floor);
         ReplyFormat.write(reply, out);
     }

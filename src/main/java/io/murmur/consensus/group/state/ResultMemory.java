@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The table is part of the replicated state: each replica builds it from the [Result]s in the log, and checkpoints
 /// and snapshots include it. It holds about as many replies as the nodes have commands in flight, because each result
-/// also carries a floor below which its caller needs no replies.
+/// also carries a *floor*, the command number below which its caller needs no replies.
+///
+/// A [Caller] is one process of a node. Only the latest caller of each node, the one with the highest start number,
+/// has a session.
 public final class ResultMemory {
 
     /// A reply, and the index of the log entry that contains it.
     public record LoggedReply(Reply reply, long index) {}
 
-    /// The replies for the latest process of each node, sorted by node.
+    /// The replies for the latest caller of each node, sorted by node.
     private final List<OpenCommands<LoggedReply>> processes = new ArrayList<>(3);
 
     private @Nullable OpenCommands<LoggedReply> processOf(NodeId node) {
@@ -33,8 +36,8 @@ public final class ResultMemory {
         return null;
     }
 
-    /// Adds a result of the entry at `index`. A result for a newer process of a node drops the replies of the older
-    /// process, and a result for an older process is ignored.
+    /// Adds a result of the entry at `index`. A result for a newer caller of a node drops the replies of the older
+    /// caller, and a result for an older caller is ignored.
     public void add(Result result, long index) {
         Caller caller = result.caller();
         OpenCommands<LoggedReply> process = processOf(caller.node());
@@ -56,8 +59,8 @@ public final class ResultMemory {
         return process == null || process.start != caller.start() ? null : process.get(number);
     }
 
-    /// Returns whether the reply to a command may have been dropped, because the command is below its caller's floor
-    /// or the caller has been replaced by a newer process.
+    /// Returns whether the reply to a command may have been dropped, because the command is below its caller's
+    /// floor or the caller has been replaced by a newer one.
     public boolean mayHaveForgotten(Caller caller, long number) {
         OpenCommands<LoggedReply> process = processOf(caller.node());
         return process != null

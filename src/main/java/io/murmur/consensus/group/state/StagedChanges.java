@@ -33,6 +33,8 @@ public record StagedChanges(Map<Key, @Nullable Item> rows, List<Notice> notices,
             Map<Key, @Nullable Item> rows, List<Notice> notices, Function<Key, @Nullable Boolean> existed) {
         boolean changesKeySet = false;
         for (Map.Entry<Key, @Nullable Item> row : rows.entrySet()) {
+            // A key is added or removed if its existence before and after differs. An unknown earlier state counts as
+            // differing.
             changesKeySet |= !HiddenKeys.isHidden(row.getKey())
                     && !Objects.equals(existed.apply(row.getKey()), row.getValue() != null);
         }
