@@ -170,7 +170,10 @@ final class BatchLoop {
 
     private void deliverArrived() {
         while (batch.hasRecordSpace()) {
+            // Once the time budget is used up, commands stay queued, and only other messages are taken.
             Arrivals.Addressed one = batch.arrived.poll(!isOutOfTime);
+            // With no message left, deliver the replies to the transaction coordinator, which may produce new
+            // messages.
             if (one == null && !groups.transactions.deliverReplies()) {
                 return;
             } else if (one == null) {
@@ -195,6 +198,7 @@ final class BatchLoop {
     /// Runs a batch while this node's replicas are paused or stopped. Replicas on other nodes still serve this node's
     /// clients, so replies and reports are delivered. Messages for the local replicas are dropped.
     private void runWithoutReplicas() {
+        // `true` includes commands, so that the whole queue is drained.
         for (Arrivals.Addressed one = batch.arrived.poll(true); one != null; one = batch.arrived.poll(true)) {
             if (one.message() instanceof GroupMessage.ToCaller
                     || one.message() instanceof GroupMessage.ToAuditor

@@ -129,6 +129,7 @@ public final class ClientCommands implements ShardClients {
 
     /// Starts the queued and the newly arrived commands, as far as the byte limit allows. Runs on the shard's thread.
     private void drain() {
+        // Clear the flag first, so that a command that arrives during this call wakes the thread again.
         isWakePending.set(false);
         long nanos = System.nanoTime();
         for (Arrived first = queue.peek(); first != null && fitsByteLimit(first); first = queue.peek()) {
@@ -165,9 +166,11 @@ public final class ClientCommands implements ShardClients {
         Sender opened = sender;
         if (opened == null) {
             inFlight.decrementAndGet();
+            // The shard has not opened yet. The command has certainly not run.
             pending.receiver().gaveUp(false);
         } else if (nanos - pending.deadlineNanos() >= 0) {
             inFlight.decrementAndGet();
+            // The command has waited in the queue for its whole timeout.
             pending.receiver().overloaded();
         } else {
             bytes += pending.weight();

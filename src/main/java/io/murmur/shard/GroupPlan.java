@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// A namespace with `together = on` has one group. A spread namespace has one group for each partition. The replicas
 /// of a group are on the nodes of one partition, which is called the group's *home* partition. Namespaces with a
 /// single group get different home partitions, so that their leaders are on different nodes.
-///
-/// The *place* of a namespace is its index in [#namespaces].
 public final class GroupPlan {
 
     /// The placeholder for the namespace of a group that was dropped because the namespace changed its protocol.
@@ -81,6 +79,8 @@ public final class GroupPlan {
     /// Neighbouring partitions often have the same leader. So the home partitions are spread by the golden ratio,
     /// which leaves no large gap for any number of namespaces.
     private static int homeOfSingleGroup(int place, Partitions homes) {
+        // Take the fractional part of the index divided by the golden ratio, as 32 bits, and scale it to the
+        // partitions.
         return (int) ((((place * 0x9E37_79B9L) & 0xFFFF_FFFFL) * homes.count()) >>> 32);
     }
 
@@ -93,7 +93,7 @@ public final class GroupPlan {
         return namespaces.all();
     }
 
-    /// Returns the groups of the namespace at index `place` of [#namespaces], ordered by their home partitions.
+    /// Returns the groups of the namespace at this index of [#namespaces], ordered by their home partitions.
     public List<GroupId> groupsAt(int place) {
         return homesOf(place).stream().map(home -> idOf(place, home)).toList();
     }

@@ -84,7 +84,8 @@ public final class Shard implements AutoCloseable {
     private final CatchUp afterStart;
     private final CommitCounts commitCounts = new CommitCounts();
 
-    /// The start number of this process, see [Caller].
+    /// The start number of this process. It grows with each restart, so that leaders can tell this process's
+    /// commands from those of earlier ones. See [Caller].
     private final long start;
 
     /// Opens the files of the shard, and recovers all groups with everything that was synced. May be called from any
@@ -212,6 +213,7 @@ public final class Shard implements AutoCloseable {
             Outgoing.read(
                     frame,
                     protocols,
+                    // The size of the whole frame is attributed to its first message.
                     (group, message) -> messages.add(new Arrivals.Addressed(
                             from, group, message, messages.isEmpty() ? frame.length : 0, nanos)));
         } catch (MalformedBytes damaged) {
@@ -226,7 +228,8 @@ public final class Shard implements AutoCloseable {
     /// Applies a new partition map.
     ///
     /// @param changed the settings for replicas that are created from now on
-    /// @param hasLostData see `NodeDisk`
+    /// @param hasLostData whether the node may once have had replicas that its files do not mention. New replicas
+    ///     then start as learners
     public void follow(SortedMap<GroupId, Replicas> next, ShardSettings changed, boolean hasLostData) {
         thread.run(() -> {
             files.follow(changed);

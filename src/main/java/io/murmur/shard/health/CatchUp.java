@@ -82,6 +82,7 @@ public final class CatchUp {
         List<Behind> found = new ArrayList<>();
         for (GroupId group : List.copyOf(waiting.keySet())) {
             GroupHost host = hosted.get(group);
+            // Stop waiting if the replica is gone, is no longer a voter, or has caught up.
             if (host == null
                     || !peers.votersOf(group).contains(peers.self())
                     || host.group().isUpToDate()) {

@@ -86,7 +86,8 @@ public final class DamageRepair {
             String obstacle = obstacle();
             if (obstacle == null) {
                 isComparing = true;
-                // Comparing all rows takes a long time, so check afterwards that the replicas are still available.
+                // First compare all rows (`true`). That takes a long time, so a second comparison of only the log
+                // positions (`false`) checks that the replicas are still available.
                 compare(true, () -> compare(false, replaceFiles));
             } else {
                 postpone(obstacle, PAUSE_MILLIS);
@@ -113,6 +114,7 @@ public final class DamageRepair {
     private void compare(boolean comparesRows, Runnable then) {
         CompletableFuture<List<ComparedReplicas>> done = new CompletableFuture<>();
         auditor.accept(
+                // The comparison has no ticket (0) and no time limit.
                 audits -> audits.compare(List.copyOf(hosted().keySet()), comparesRows, 0, Integer.MAX_VALUE, done));
         var _ = done.whenComplete((found, refused) -> thread.runLater(() -> {
             if (refused == null && found.stream().allMatch(this::isIntactElsewhere)) {

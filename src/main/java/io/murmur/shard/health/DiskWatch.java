@@ -84,6 +84,7 @@ public final class DiskWatch {
     /// Returns whether an operation must be rejected because it writes and too few replicas have disk space. Commands
     /// that remove data may use the reserve.
     public boolean refuses(GroupOperation operation, List<NodeId> members) {
+        // The flag says whether the disks' reserve may be used. Only commands that remove data may use it.
         if (!states.lacksDiskSpace(members, false)) {
             return false;
         }

@@ -48,6 +48,7 @@ public final class Arrivals {
     /// @param acceptsCommands false if the batch has no time left for commands, which are then deferred
     public @Nullable Addressed poll(boolean acceptsCommands) {
         for (Addressed next = arrived.poll(); next != null; next = arrived.poll()) {
+            // While any command is deferred, a new command must queue too, so that it cannot overtake.
             if (!next.isCommand() || (acceptsCommands && deferred.isEmpty())) {
                 return next;
             }
@@ -60,6 +61,7 @@ public final class Arrivals {
         Map.Entry<Source, ArrayDeque<Addressed>> first = deferred.pollFirstEntry();
         Addressed next = first.getValue().remove();
         if (!first.getValue().isEmpty()) {
+            // Adding the source again moves it to the end, which makes the order round-robin.
             deferred.put(first.getKey(), first.getValue());
         }
         return next;

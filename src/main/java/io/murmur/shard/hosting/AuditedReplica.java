@@ -42,6 +42,7 @@ final class AuditedReplica {
         }
         DetachedPage page = rows.detach(request.after(), PAGE_ROWS);
         AtomicReference<@Nullable Digests> read = new AtomicReference<>();
+        // The first task reads on a background thread. The second one then replies on the shard's thread.
         files.read(
                 () -> {
                     try {
@@ -51,6 +52,7 @@ final class AuditedReplica {
                         }
                     } catch (UncheckedIOException damaged) {
                         read.set(new Digests(request.requestId(), unreadable(before), List.of(), null));
+                        // Rethrow, so that the shard learns of the corruption.
                         throw damaged;
                     }
                 },

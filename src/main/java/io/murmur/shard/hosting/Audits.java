@@ -124,6 +124,7 @@ public final class Audits implements Ticking {
             }
             boolean isLate = peers.now().hasReached(deadlineNanos);
             if (done == null) {
+                // No report is requested at the moment. Drop the audit if it stays unclaimed until the deadline.
                 return isLate;
             }
             if (!isLate && !running.isEmpty()) {
@@ -172,6 +173,7 @@ public final class Audits implements Ticking {
             long ticket,
             int millis,
             CompletableFuture<List<ComparedReplicas>> done) {
+        // Forget the tickets of audits that have ended.
         tickets.values().retainAll(audits);
         Ticket name = new Ticket(ticket, List.copyOf(groups), comparesRows);
         Audit<ComparedReplicas> audit = tickets.get(name);
@@ -182,6 +184,7 @@ public final class Audits implements Ticking {
             audit.hasTicket = true;
             tickets.put(name, audit);
         }
+        // A resumed audit is added again by `begin`, and must not count twice against the limit.
         audits.remove(audit);
         begin(audit, millis, done);
     }

@@ -138,6 +138,7 @@ public final class Batch {
     /// Records that all messages of this batch have been handled.
     public void endWork() {
         workEndedNanos = thread.nanos();
+        // The deadline minus the budget is the time at which the work began.
         lastWorkNanos = workEndedNanos - (dueNanos - WORK_NANOS);
     }
 

@@ -198,6 +198,7 @@ final class Checkpointer {
     /// log from being released for all groups, so this method has them written again at the end of the log.
     private long firstNeeded(long last) {
         long needed = last + 1;
+        // A record is stale if it precedes both the previous flush and the current log segment.
         long stale = Math.min(flushedRecord + 1, log.firstOfSegment());
         boolean rewrites = files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG);
         for (GroupHost host : owner.hosted()) {

@@ -20,8 +20,8 @@ import java.util.List;
 /// comments say otherwise.
 public interface GroupProtocol {
 
-    /// The kind of Raft. Raft's log records are stored without a kind, because their format is older. See
-    /// [LogRecords].
+    /// The *kind* of Raft. A kind is the number that tags the log records and messages of a protocol. Raft's log
+    /// records are stored without it, because their format is older. See [LogRecords].
     int RAFT = 0;
 
     /// The lowest kind that any other protocol may use. The highest is 254.

@@ -32,8 +32,8 @@ public final class GroupTable {
 
     private static final int TICK_MILLIS = 10;
 
-    /// Replicas get only every n-th tick, where n is this number. Their timeouts are longer than that interval, and
-    /// there may be many replicas.
+    /// Replicas get only one in this number of ticks. Their timeouts are longer than that interval, and there may
+    /// be many replicas.
     private static final int REPLICA_TICKS = 4;
 
     public final Audits audits;
@@ -134,7 +134,8 @@ public final class GroupTable {
 
     /// Applies a new partition map.
     ///
-    /// @param hasLostData see `NodeDisk`
+    /// @param hasLostData whether the node may once have had replicas that its files do not mention. New replicas
+    ///     then start as learners
     public void follow(SortedMap<GroupId, Replicas> next, boolean hasLostData) {
         SortedMap<GroupId, Replicas> before = peers.replicas();
         peers.follow(next);
@@ -308,6 +309,7 @@ public final class GroupTable {
         if (++ticks % REPLICA_TICKS == 0 && peers.takesPart()) {
             for (GroupHost host : active.clear()) {
                 if (host.group().needsTicks()) {
+                    // `touch` leads to `endBatch`, which marks the replica as active again.
                     host.touch().tick();
                 }
             }

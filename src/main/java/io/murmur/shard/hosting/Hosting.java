@@ -37,6 +37,7 @@ final class Hosting {
 
     /// Schedules the creation of a replica that the shard does not have.
     void add(GroupId group, StoredRows.State blank) {
+        // A pending change overrides one that is being written.
         boolean isScheduled = pending.containsKey(group) ? pending.get(group) != null : writing.get(group) != null;
         if (!isScheduled) {
             pending.put(group, blank);
@@ -75,6 +76,7 @@ final class Hosting {
         if (files.uses(stored)) {
             writing = new TreeMap<>();
             states.forEach((group, blank) -> {
+                // Do not start a replica that has been changed again while its checkpoint was being written.
                 if (blank != null && !pending.containsKey(group)) {
                     owner.created(group, blank);
                 }

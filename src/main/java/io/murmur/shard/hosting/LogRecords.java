@@ -44,9 +44,11 @@ final class LogRecords {
         BytesReader in = new BytesReader(bytes);
         while (!in.isAtEnd()) {
             GroupId group = GroupId.readFrom(in);
+            // Peek at the next byte, which is either a kind or the first byte of a Raft record.
             if (!in.isAtEnd() && Byte.toUnsignedInt(bytes[bytes.length - in.remaining()]) >= GroupProtocol.KIND_MIN) {
                 var _ = receiver.take(group, in.u8(), new BytesReader(in.bytes()));
             } else if (!receiver.take(group, GroupProtocol.RAFT, in)) {
+                // A Raft record has no length, so the only way to skip it is to decode it.
                 var _ = RaftFormat.readRecord(in);
             }
         }

@@ -43,6 +43,7 @@ public final class Outgoing {
         protocol.write(message, begin(to, group, protocol.kind()));
     }
 
+    /// Writes the group and the kind of a message to the frame for a node, and returns the writer for the content.
     private BytesWriter begin(NodeId to, GroupId group, int kind) {
         BytesWriter frame = frames.computeIfAbsent(to, _ -> new BytesWriter(1 << 12));
         if (frame.size() > FRAME_BYTES) {

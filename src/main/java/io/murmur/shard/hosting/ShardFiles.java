@@ -325,6 +325,7 @@ public final class ShardFiles {
                         damaged.close();
                         disk.setAside();
                         StoredShard blank = open(shardSettings, groups, nodeDisk);
+                        // Store the start number in the new files, so that the next process chooses a higher one.
                         var _ = blank.rows.nextStart(start);
                         return blank;
                     } catch (IOException failed) {

@@ -106,6 +106,7 @@ public final class ShardStatistics {
                 .map(GroupHost::id)
                 .toList();
         newestMillis = newest;
+        // Count again only if rows have been written since the last count, and the pause after it has ended.
         if (!isCounting && stored.writes() != countedWrites && nanos.getAsLong() - dueNanos >= 0) {
             isCounting = true;
             List<GroupId> ids = groups.stream().map(GroupHost::id).toList();

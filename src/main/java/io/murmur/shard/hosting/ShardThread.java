@@ -10,6 +10,7 @@ public final class ShardThread {
     /// The callbacks to the rest of the shard.
     public interface Listener {
 
+        /// Reports the time that was read before a task.
         void timeRead(Now now);
 
         /// Reports that a task has run. The task may have queued messages or log records.

@@ -14,7 +14,7 @@ public interface StoredGroup {
     /// @param record the number of the log record that contains it
     void replay(BytesReader in, long record);
 
-    /// Whether records are missing between the checkpoint and the log.
+    /// Returns whether records are missing between the checkpoint and the log.
     boolean hasGap();
 
     /// Marks the replica as one that may have forgotten votes or promises, because the disk was rolled back or has

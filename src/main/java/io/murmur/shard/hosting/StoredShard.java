@@ -66,6 +66,7 @@ final class StoredShard {
             SortedMap<GroupId, StoredRows.@Nullable State> reset = new TreeMap<>();
             all.forEach((group, replicas) -> {
                 byte[] checkpoint = rows.state(group);
+                // The map and the disk disagree: the replica should exist and does not, or the other way round.
                 if (replicas.has(self) == (checkpoint == null)) {
                     reset.put(
                             group,
@@ -89,6 +90,7 @@ final class StoredShard {
                 reset.forEach((group, blank) ->
                         groups.put(group, protocols.restore(group, Objects.requireNonNull(blank), settings)));
             }
+            // Another incarnation means that the data directory has lost data since these rows were written.
             if (storedIncarnation != NO_INCARNATION && storedIncarnation != nodeDisk.incarnation()) {
                 if (!groups.isEmpty()) {
                     suspendAll();
@@ -129,6 +131,7 @@ final class StoredShard {
                 decisions.replay(record);
                 return true;
             } else if (stored == null || number < firstRecords.getOrDefault(group, 0L)) {
+                // Skip the records of a replica that was deleted, or that was created again after this record.
                 return false;
             } else if (kind != protocols.of(group).kind()) {
                 throw new MalformedBytes("group " + group + " has a log record of kind " + kind);

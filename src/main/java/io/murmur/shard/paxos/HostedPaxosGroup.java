@@ -75,6 +75,7 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
             return;
         }
         if (hasLoaded) {
+            // The flag stays set if the batch was too full for all waiting work, so that the next batch continues.
             hasLoaded = !replica.loaded();
             if (!hasLoaded) {
                 host.forgetLoaded(replica.waitsForPage());
@@ -176,12 +177,14 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public void recovered(Set<NodeId> left) {
+        // Null ends the recovery.
         replica.recover(null);
     }
 
     @Override
     public GroupMessage.ReplicaStatus standing() {
         return new GroupMessage.ReplicaStatus(
+                // Paxos has neither a log index nor a leader.
                 0, isVoter() ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING, null);
     }
 

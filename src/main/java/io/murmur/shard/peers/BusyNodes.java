@@ -45,7 +45,7 @@ public final class BusyNodes {
     }
 
     /// Records that the shard has read the clock. After a stall of this thread, the replies of all nodes are still
-    /// unread in their sockets, so all nodes count as delayed for a while.
+    /// unread in their sockets, so all nodes count as busy for a while.
     public void noteTime(Now later) {
         if (later.hasReached(now.nanosAfterMillis(STALL_MILLIS))) {
             stalledUntilNanos = later.nanosAfterMillis(STALL_MILLIS);
@@ -63,6 +63,7 @@ public final class BusyNodes {
         untilNanos.values().removeIf(now::hasReached);
         if (isBehind) {
             isBehind = false;
+            // This node counts as busy for its own callers too.
             receive(self, BEHIND);
             nodes.get().stream()
                     .filter(node -> !node.equals(self) && links.isReachable(node))

@@ -96,6 +96,8 @@ public final class Detours implements ShardLinks {
         }
     }
 
+    /// Sends a relayed frame. It consists of the prefix, the kind, the ids of the sender and the receiver, their
+    /// start numbers, and the content.
     private void send(int kind, NodeId to, long peerStart, NodeId relay, byte[] content) {
         BytesWriter out = new BytesWriter(64 + content.length).raw(MARK).u8(kind);
         out.i64(self.bits()).i64(to.bits()).varint(start).varint(peerStart);
@@ -115,6 +117,7 @@ public final class Detours implements ShardLinks {
             }
             if (!direct.isReachable(node) && !neighbours.isEmpty()) {
                 NodeId next = neighbours.get(Math.floorMod(ticks, neighbours.size()));
+                // Keep a relay that works. Otherwise try the neighbours in turn.
                 send(PROBE, node, 0, route.isReplying && relay != null ? relay : next, new byte[0]);
             }
         });
@@ -135,6 +138,7 @@ public final class Detours implements ShardLinks {
         long ownStart = in.varint();
         Route route = routes.get(from);
         if (!to.equals(self)) {
+            // Forward only frames that come directly from their sender, so that a frame is relayed at most once.
             if (from.equals(neighbour) && direct.isReachable(from) && direct.isReachable(to)) {
                 direct.send(to, frame);
             }

@@ -33,6 +33,7 @@ public final class DiskStates {
             this.code = (byte) code;
         }
 
+        /// Returns whether the node's replicas handle messages in this state.
         public boolean takesPart() {
             return this == FINE || this == NEARLY_FULL;
         }

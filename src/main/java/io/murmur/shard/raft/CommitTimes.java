@@ -34,6 +34,7 @@ final class CommitTimes {
     private void thinOut() {
         List<Sample> fewer = new ArrayList<>();
         for (int i = 0; i < samples.size(); i += 2) {
+            // Merge each pair into its higher index and its earlier time, so that an age is never too low.
             fewer.add(new Sample(samples.get(i + 1).index(), samples.get(i).nanos()));
         }
         samples = fewer;

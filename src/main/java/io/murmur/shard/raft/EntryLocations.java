@@ -37,6 +37,7 @@ final class EntryLocations {
     ///
     /// @param synced the last log record that is on disk
     long neededFrom(long checkpointIndex, long synced) {
+        // A rewrite replaces the earlier records only once it is on disk.
         long replaced = rewrittenIn <= synced ? rewrittenIn : 0;
         while (!locations.isEmpty()
                 && (locations.getFirst().lastIndex() <= checkpointIndex

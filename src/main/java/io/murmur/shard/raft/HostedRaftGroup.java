@@ -166,6 +166,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         }
         if (hasLoaded) {
             replica.loaded(this);
+            // The flag stays set if the batch was too full for all waiting commands, so that the next batch
+            // continues.
             hasLoaded = replica.hasHeldCommands() && !hasRoom();
             if (!hasLoaded) {
                 host.forgetLoaded(replica.waitsForPage());

@@ -18,8 +18,8 @@ final class RaftEvents {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftEvents.class);
 
-    /// The minimum time between two flushes for a spread namespace. Its groups hold their elections one by one, as
-    /// clients use them, so its events are collected for longer.
+    /// The minimum time between two flushes for a *spread* namespace, which has one group for each partition. Its
+    /// groups hold their elections one by one, as clients use them, so its events are collected for longer.
     private static final long SPREAD_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private enum Kind {
@@ -109,6 +109,7 @@ final class RaftEvents {
         pending.clear();
     }
 
+    /// Returns the groups of an event as text, for example "3 groups of namespace orders (highest term 7)".
     private String describe(Occurrences seen, boolean isSpread) {
         int count = seen.groups.cardinality();
         String part = isSpread ? count + (count == 1 ? " group of " : " groups of ") : "";

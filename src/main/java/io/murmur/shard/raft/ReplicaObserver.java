@@ -31,7 +31,7 @@ final class ReplicaObserver {
 
     private long term;
     private boolean wasCampaigning;
-    /// The last known leader. The next field holds its term.
+    /// The last known leader. `leaderTerm` holds its term.
     private @Nullable NodeId leader;
     private long leaderTerm;
     /// The reason for the current elections. It is set from this replica's first election until a leader is known.
@@ -59,6 +59,7 @@ final class ReplicaObserver {
     void observe(boolean hasAllRows, long nowNanos) {
         if (raft.term() != term) {
             term = raft.term();
+            // A replica votes for itself only when it starts an election.
             if (observer.isSelf(raft.ballot().vote())) {
                 reason = reason == null ? observer.reasonToReplace(group, leader, wasCampaigning) : reason;
                 observer.eventsOf(group).startedElection(group, term, reason, observer.nameOf(leader));

@@ -40,6 +40,7 @@ final class ChangedRows {
         return rows;
     }
 
+    /// Returns all changes in key order. The first call moves them to a tree, where they then stay.
     NavigableMap<Key, @Nullable Row> sorted() {
         if (rows instanceof NavigableMap<Key, @Nullable Row> tree) {
             return tree;

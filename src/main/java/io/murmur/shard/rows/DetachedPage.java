@@ -49,6 +49,7 @@ public final class DetachedPage {
         return this;
     }
 
+    /// Returns the lower of two keys, where null stands for no limit.
     private static @Nullable Key first(@Nullable Key one, @Nullable Key other) {
         return one == null || (other != null && other.compareTo(one) < 0) ? other : one;
     }
@@ -64,6 +65,7 @@ public final class DetachedPage {
         if (page == null) {
             return null;
         }
+        // The page ends where either the copied changes or the stored rows end, because later keys are incomplete.
         Key upTo = first(horizon, page.isEmpty() ? null : page.getLast().key());
         TreeMap<Key, @Nullable Row> rows = new TreeMap<>();
         page.forEach(one -> rows.put(one.key(), one.row()));

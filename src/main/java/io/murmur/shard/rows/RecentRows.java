@@ -219,6 +219,7 @@ public final class RecentRows implements Rows {
         if (wallMillis < earliestExpiry.millis()) {
             return expired;
         }
+        // First search the changes in memory, which are not in RocksDB's expiry index yet.
         long next = Item.NEVER;
         for (ChangedRows recent : List.of(changed, writing)) {
             for (Map.Entry<Key, @Nullable Row> one : recent.all().entrySet()) {
@@ -236,6 +237,7 @@ public final class RecentRows implements Rows {
                 earliestExpiry,
                 wallMillis,
                 Math.max(1, limit - expired.size()),
+                // A limit of 1 comes from a follower, which only checks whether any key has expired.
                 (key, end) -> deleted.contains(key) ? StoredRows.ExpiryStatus.GONE : classify(key, end, limit > 1));
         deletedSinceExpiry = expired.isEmpty() && found.keys().isEmpty() ? null : new HashSet<>();
         expired.addAll(found.keys());
@@ -307,6 +309,7 @@ public final class RecentRows implements Rows {
             List<KeyedRow> page = storedRows.apply(wanted);
             Key end = page.isEmpty() ? null : page.getLast().key();
             page.forEach(one -> found.put(one.key(), one.row()));
+            // The newer changes are applied last, so that they win.
             overlay(writing.sorted(), wanted, end, found);
             overlay(changed.sorted(), wanted, end, found);
             wanted = end == null ? null : wanted.startingAfter(end);

@@ -50,6 +50,8 @@ public final class RowCache {
         return SLOTS_PER_KEY * Math.floorMod((int) key.hash() + group.number(), slots.length / SLOTS_PER_KEY);
     }
 
+    /// Returns whether a slot may hold a key: the stored hash bits match, and the ring buffer has not overwritten
+    /// its entry.
     private boolean mayHold(int slot, Key key) {
         return ((slots[slot] ^ key.hash()) & ~POSITION_MASK) == 0 && positionAt(slot) + capacity >= written;
     }
@@ -144,9 +146,11 @@ public final class RowCache {
         }
         int length = Short.BYTES + entry.size();
         long left = capacity - written % capacity;
+        // An entry never wraps around. If it does not fit before the end of the buffer, it starts at the beginning.
         written += left < length ? left : 0;
         int at = (int) (written % capacity);
         ring.putShort(at, (short) entry.size()).put(at + Short.BYTES, entry.buffer(), 0, entry.size());
+        // Replace the slot whose entry is oldest. An empty slot has position 0, so it is chosen first.
         int first = firstSlotOf(group, key);
         int oldest = first;
         for (int slot = first + 1; slot < first + SLOTS_PER_KEY; slot++) {
