@@ -51,7 +51,7 @@ final class TransferOutputs implements Outputs<TransferResult> {
         try {
             framed = LargeMessages.read(arrived);
         } catch (MalformedBytes malformed) {
-            LOG.warn("Dropped: a large message of {} was dropped: {}", arrived.from(), malformed.getMessage());
+            LOG.warn("Dropped: a large message of {} is malformed: {}", arrived.from(), malformed.getMessage());
             return;
         }
         if (!local.deliver(arrived.from(), framed.message(), framed.timing())) {

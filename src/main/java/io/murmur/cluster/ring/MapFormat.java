@@ -78,7 +78,7 @@ final class MapFormat {
 
     static PartitionMap decode(byte[] encoded) {
         if (encoded.length < Integer.BYTES) {
-            throw new MalformedBytes("a partition map is longer than " + encoded.length + " bytes");
+            throw new MalformedBytes("a partition map of " + encoded.length + " bytes is too short");
         }
         int bodyLength = encoded.length - Integer.BYTES;
         if (new BytesReader(encoded, bodyLength, Integer.BYTES).i32() != checksum(encoded, bodyLength)) {

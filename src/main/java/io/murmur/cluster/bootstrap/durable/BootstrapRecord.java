@@ -39,7 +39,7 @@ public record BootstrapRecord(String name, NodeId node, BootstrapPhase phase) {
         // The last four bytes are the checksum of all bytes before them.
         int length = encoded.length - Integer.BYTES;
         if (length < MAGIC.length) {
-            throw new MalformedBytes("a bootstrap record is longer than " + encoded.length + " bytes");
+            throw new MalformedBytes("a bootstrap record of " + encoded.length + " bytes is too short");
         }
         if (new BytesReader(encoded, length, Integer.BYTES).i32() != checksum(encoded, length)) {
             throw new MalformedBytes("the checksum of a bootstrap record does not match its bytes");
